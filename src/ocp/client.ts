@@ -22,33 +22,42 @@ const LIST_CACHE_MS = 2_000;
 const VERSION_CACHE_MS = 5 * 60_000;
 
 /** An `OcpClient` together with a function that closes its connections. */
-export type OcpClientHandle = ReturnType<typeof createOcpClient>;
+export interface OcpClientHandle {
+  readonly ocp: OcpClient;
+  close(): Promise<void>;
+}
 
 /** Creates the client for one OCP. It connects lazily, so that Moveout can start while an OCP is down. */
-export function createOcpClient(connection: OcpConnection, options: OcpHttpOptions) {
+export function createOcpClient(connection: OcpConnection, options: OcpHttpOptions): OcpClientHandle {
   const { monotonicClock } = options;
   const api = createOcpHttpClient(connection, options);
   const withCache = <T>(ttlMs: number, load: () => Promise<T>) =>
     cacheResult(ttlMs, load, () => monotonicClock.now().getTime());
+
   const fetchCachedVersion = withCache(VERSION_CACHE_MS, () => fetchVersion(api));
   const hasMoveOutOptions = async () => hasCapability(await fetchCachedVersion(), 'hasMoveOutOptions');
+
+  // The lists are read anew for every call. Only the reads in `recent`, which are for display, share them briefly.
   const lists = createListFetchers(api);
-  const cacheLists = (ttlMs: number) => ({
+  const cacheLists = (ttlMs: number): OcpListFetchers => ({
     clusters: withCache(ttlMs, lists.clusters),
     hosts: withCache(ttlMs, lists.hosts),
     proxies: withCache(ttlMs, lists.proxies),
   });
   const recentLists = cacheLists(LIST_CACHE_MS);
+
+  // A caller may pass any object as a scope. All calls with the same object read each list only once.
   const listsByScope = new WeakMap<object, OcpListFetchers>();
-  function getLists(scope?: object): OcpListFetchers | undefined {
+  function getScopedLists(scope?: object): OcpListFetchers | undefined {
     if (scope === undefined) return undefined;
     if (!listsByScope.has(scope)) listsByScope.set(scope, cacheLists(Number.POSITIVE_INFINITY));
     return listsByScope.get(scope);
   }
-  const ocp: OcpClient = {
+
+  const client: OcpClient = {
     name: connection.name,
-    ...createClusterApi(api, (scope) => getLists(scope) ?? lists),
-    recent: createClusterApi(api, (scope) => getLists(scope) ?? recentLists),
+    ...createClusterApi(api, (scope) => getScopedLists(scope) ?? lists),
+    recent: createClusterApi(api, (scope) => getScopedLists(scope) ?? recentLists),
     ...createCredentialApi(api),
     fetchVersion: () => fetchVersion(api),
     hasMoveOutOptions,
@@ -57,13 +66,16 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
     ...createTakeoverApi(api, lists),
     ...createBackupApi(api, { lists, fetchVersion: fetchCachedVersion, monotonicClock }),
   };
-  return { ocp, close: api.close };
+  return { ocp: client, close: api.close };
 }
 
 const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });
 
 /**
  * Fetches OCP's version without its build: `4.3.5-2025…` becomes `4.3.5`.
+ *
+ * See "Query the basic information of an OCP application":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/1700.health-examination/100.query-the-basic-information-of-an-ocp-application.md
  *
  * @throws {@link OcpError} if the version cannot be parsed, because it determines the move-out request.
  */

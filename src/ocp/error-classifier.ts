@@ -1,9 +1,11 @@
 /** Classifies OCP's errors: by code first, then by HTTP status, and only then by a guess from the text. */
+import { uniq } from 'es-toolkit';
 import type { FailureClassification, FailureKind } from '../domain/failure/failure.ts';
 
 /**
  * Codes from OCP's error table, separated by spaces. They are numbers up to V4.2.1 and have a prefix
- * from V4.2.2 on, when some were also renumbered.
+ * from V4.2.2 on, when some were also renumbered. See "OCP error codes":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/2100.appendix/100.ocp-error-table.md
  */
 type CodeTable = readonly (readonly [FailureKind, string])[];
 
@@ -107,10 +109,11 @@ export interface ErrorResponse {
 export function classifyError({ status, code, messages }: ErrorResponse): FailureClassification | undefined {
   if (status === 401) return { kind: 'login-rejected', certainty: 'definite' };
 
-  const reasons = [...new Set(messages)].filter((message) => message !== '');
+  const reasons = uniq(messages).filter((message) => message !== '');
   const definiteKind = findKind(DEFINITE_CODES, code);
   if (definiteKind !== undefined) {
-    // The code names only the first problem, and waiving it would waive the others too.
+    // Moveout may waive some objections, such as "another OCP still manages the cluster". The code names only the
+    // first problem, so an error with further problems stays unclassified, or they would be waived too.
     const hasOtherProblem =
       definiteKind in WAIVABLE_SENTENCES && reasons.length > 1 && !isOnlyObjection(definiteKind, reasons);
     return hasOtherProblem ? undefined : { kind: definiteKind, certainty: 'definite' };
@@ -130,9 +133,13 @@ export function guessFromText(...messages: readonly string[]): FailureClassifica
   const waivableKind = (['still-managed', 'primary-first'] as const).find((kind) =>
     isOnlyObjection(kind, messages),
   );
+  if (waivableKind !== undefined) return { kind: waivableKind, certainty: 'probable' };
+
   const text = messages.join(' ').replaceAll(NAME_PATTERN, '');
-  const kind = waivableKind ?? ADVICE_PATTERNS.find(([, pattern]) => pattern.test(text))?.[0];
-  return kind && { kind, certainty: 'probable' };
+  for (const [kind, pattern] of ADVICE_PATTERNS) {
+    if (pattern.test(text)) return { kind, certainty: 'probable' };
+  }
+  return undefined;
 }
 
 function findKind(table: CodeTable, code: string): FailureKind | undefined {

@@ -1,4 +1,5 @@
 /** Builds the errors and messages for requests that OCP rejects or does not respond to. */
+import { uniq } from 'es-toolkit';
 import type { Failure, FailureKind } from '../domain/failure/failure.ts';
 import { findRootCause, isTlsHandshakeCode } from '../lib/errors.ts';
 import { describeLeftoverQuotes } from '../lib/text.ts';
@@ -15,9 +16,11 @@ export function isTimeoutError(error: unknown): boolean {
 /** Describes a timeout, certificate error or connection failure, and names the settings to check. */
 function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
   if (isTimeoutError(cause)) return `OCP ${name} did not respond in time.`;
+
   const urlSetting = getOcpSettingName(name, 'URL');
   const rootCause = cause instanceof Error ? findRootCause(cause) : {};
   const code = 'code' in rootCause ? String(rootCause.code) : 'no connection';
+
   if (code === 'CERT_HAS_EXPIRED') {
     return `OCP ${name}'s certificate has expired (${code}). Renew the certificate of ${urlSetting}.`;
   }
@@ -27,6 +30,8 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
   if (CERTIFICATE_ERROR_PATTERN.test(code)) {
     return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the certificate of its issuer (the CA's, not the server's own), and check ${urlSetting}.`;
   }
+
+  // The remaining errors may come from the proxy as well as from OCP.
   const settings = proxy === undefined ? urlSetting : `${urlSetting} and ${getOcpSettingName(name, 'PROXY')}`;
   if (isTlsHandshakeCode(code)) {
     return `The TLS handshake with OCP ${name} failed (${code}). That port may serve plain http, so check the scheme and port in ${settings}.`;
@@ -39,20 +44,20 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
 
 /** Says that an OCP rejected the login, and names the settings to check. */
 export function formatLoginAdvice({ name, login }: OcpConnection): string {
-  const advice =
-    login.kind === 'user'
-      ? 'and that the account is not locked'
-      : "that OCP's and Moveout's clocks agree, and that no proxy alters the signed request";
-  const summary = `OCP ${name} rejected Moveout's login. Check ${formatLoginSettings(name, login.kind)}, ${advice}.`;
-  const quoteAdvice =
-    login.kind === 'user' && describeLeftoverQuotes(getOcpSettingName(name, 'PASSWORD'), login.password);
-  return quoteAdvice ? `${summary} ${quoteAdvice}` : summary;
+  const summary = `OCP ${name} rejected Moveout's login. Check ${formatLoginSettings(name, login.kind)}`;
+  if (login.kind === 'access key') {
+    return `${summary}, that OCP's and Moveout's clocks agree, and that no proxy alters the signed request.`;
+  }
+
+  const advice = `${summary}, and that the account is not locked.`;
+  const quoteAdvice = describeLeftoverQuotes(getOcpSettingName(name, 'PASSWORD'), login.password);
+  return quoteAdvice === undefined ? advice : `${advice} ${quoteAdvice}`;
 }
 
 /** Names the two settings of a kind of login. */
-export function formatLoginSettings(ocp: string, kind: OcpConnection['login']['kind']): string {
+export function formatLoginSettings(ocpName: string, kind: OcpConnection['login']['kind']): string {
   const suffixes = kind === 'user' ? ['USERNAME', 'PASSWORD'] : ['ACCESS_KEY_ID', 'ACCESS_KEY_SECRET'];
-  return suffixes.map((suffix) => getOcpSettingName(ocp, suffix)).join(' and ');
+  return suffixes.map((suffix) => getOcpSettingName(ocpName, suffix)).join(' and ');
 }
 
 /**
@@ -68,25 +73,30 @@ export function describeRejection(
   const { name, login } = connection;
   const usesPassword = login.kind === 'user';
   const detail = joinReasons(reasons) || undefined;
+
   if (kind === 'login-rejected') {
     const backoffNote = usesPassword ? ' While Moveout runs, it waits 5 minutes between login attempts.' : '';
     return { detail, message: `${formatLoginAdvice(connection)}${backoffNote}` };
   }
+
   if (kind === 'decryption-failed' && !usesPassword) {
     return {
       detail,
       message: `OCP ${name} cannot decrypt passwords that are sent with an access key. Set ${formatLoginSettings(name, 'user')} instead of ${formatLoginSettings(name, 'access key')}.`,
     };
   }
-  if (kind !== 'permission-denied') {
-    return detail === undefined
-      ? { message: `OCP ${name} gave no reason for the failure (HTTP ${status}).` }
-      : { detail };
+
+  if (kind === 'permission-denied') {
+    return {
+      detail,
+      message: `Moveout's OCP user may lack permission for ${method} ${path}. Ask OCP ${name}'s administrator to grant it.`,
+    };
   }
-  return {
-    detail,
-    message: `Moveout's OCP user may lack permission for ${method} ${path}. Ask OCP ${name}'s administrator to grant it.`,
-  };
+
+  if (detail === undefined) {
+    return { message: `OCP ${name} gave no reason for the failure (HTTP ${status}).` };
+  }
+  return { detail };
 }
 
 const MAX_REASON_LENGTH = 400;
@@ -96,12 +106,12 @@ const SENTENCE_END_PATTERN = /[.!?\u3002\uff01\uff1f]"?$/;
 /** Joins the distinct reasons into one line of sentences, truncated without splitting a surrogate pair. */
 export function joinReasons(reasons: readonly string[]): string {
   const lines = reasons.map((reason) => reason.replaceAll(/\s+/g, ' ').trim()).filter((line) => line !== '');
-  const text = [...new Set(lines.map((line) => (SENTENCE_END_PATTERN.test(line) ? line : `${line}.`)))].join(
-    ' ',
-  );
-  return text.length > MAX_REASON_LENGTH
-    ? `${text.slice(0, MAX_REASON_LENGTH).replace(/[\ud800-\udbff]$/, '')}….`
-    : text;
+  const sentences = lines.map((line) => (SENTENCE_END_PATTERN.test(line) ? line : `${line}.`));
+  const text = uniq(sentences).join(' ');
+  if (text.length <= MAX_REASON_LENGTH) return text;
+
+  const beginning = text.slice(0, MAX_REASON_LENGTH).replace(/[\ud800-\udbff]$/, '');
+  return `${beginning}….`;
 }
 
 /** The request never reached OCP: DNS, the connection or TLS failed, or a proxy rejected it. See `cause`. */

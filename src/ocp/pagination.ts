@@ -1,4 +1,8 @@
-/** Reads the paginated and unpaginated lists of the OCP API. */
+/**
+ * Reads the paginated and unpaginated lists of the OCP API. "Query clusters" in
+ * https://github.com/oceanbase/ocp-doc describes the parameters `page` and `size`.
+ */
+import { uniq } from 'es-toolkit';
 import * as z from 'zod';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { OcpHttpRequest } from './http/connection.ts';
@@ -7,7 +11,7 @@ import type { OcpHttpClient } from './http/http-client.ts';
 const pageSchema = z.object({ totalElements: z.int() });
 
 /** Creates the schema of an unpaginated list, or of a single page, which yields its records. */
-export function createListSchema<T>(recordSchema: z.ZodType<T>) {
+export function createListSchema<T>(recordSchema: z.ZodType<T>): z.ZodType<T[]> {
   return z.object({ contents: z.array(recordSchema) }).transform(({ contents }) => contents);
 }
 
@@ -33,17 +37,24 @@ export async function fetchAllPages<T extends object>(
 ): Promise<readonly T[]> {
   const listSchema = z.object({ contents: z.array(schema), page: pageSchema });
   const records: T[] = [];
-  const totals = new Set<number>();
-  for (let page = 1, remaining = 1; remaining > 0; page += 1) {
+  const reportedTotals = new Set<number>();
+
+  for (let page = 1; ; page += 1) {
     const data = await api.get(path, listSchema, { page, size: api.limits.pageSize });
     records.push(...data.contents);
-    totals.add(data.page.totalElements);
-    remaining = data.contents.length === 0 ? 0 : data.page.totalElements - records.length;
+    reportedTotals.add(data.page.totalElements);
+
+    const isLastPage = data.contents.length === 0 || records.length >= data.page.totalElements;
+    if (isLastPage) break;
   }
+
+  // If the list changes between two pages, records shift, so one may be skipped or repeated. A skipped cluster would
+  // look as if it had left the OCP. Every page must therefore report the number of records that were read.
+  const isCountConsistent = reportedTotals.size === 1 && reportedTotals.has(records.length);
   const ids = records.flatMap((record) => ('id' in record ? (record.id ?? []) : []));
-  const isCountConsistent = totals.size === 1 && totals.has(records.length);
-  const hasDuplicates = new Set(ids).size < ids.length;
+  const hasDuplicates = uniq(ids).length < ids.length;
   if (!isCountConsistent || hasDuplicates) throw createIncompleteListError(api, path);
+
   return records;
 }
 

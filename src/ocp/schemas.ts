@@ -16,7 +16,7 @@ const wordSchema = z.string().regex(/^\w+$/).catch('UNKNOWN');
 const displayNameSchema = nonEmptyStringSchema.catch('unnamed');
 
 /** Makes a field or a record undefined if it is missing or cannot be parsed. */
-export function tolerate<T>(schema: z.ZodType<T>) {
+export function tolerate<T>(schema: z.ZodType<T>): z.ZodCatch<z.ZodOptional<z.ZodType<T>>> {
   return schema.optional().catch(undefined);
 }
 
@@ -160,6 +160,7 @@ type RawFields = Readonly<Record<string, unknown>>;
 /** Declared once, because zod compiles an object schema on its first use. */
 const rawFieldsSchema = z.looseObject({});
 
+/** Wraps a schema so that an object's fields pass through `normalize` before they are parsed. */
 function withNormalizer<T>(schema: z.ZodType<T>, normalize: (fields: RawFields) => RawFields): z.ZodType<T> {
   return z.preprocess((data) => {
     const fields = rawFieldsSchema.safeParse(data);
@@ -173,8 +174,12 @@ export function withClusterNormalizer<T>(schema: z.ZodType<T>): z.ZodType<T> {
     const { id, name, status, obVersion, obClusterId, type } = fields;
     // OCP keeps only a few fields of a moved-out cluster. The others may be null, empty or missing.
     if (status === 'MOVED_OUT') return { id, name, status, obVersion, obClusterId, type };
-    const hasArbitration = fields.arbitrationServiceGroup ?? fields.obArbitrationStatus === 'ACTIVE';
-    return { arbitrationServiceInfo: hasArbitration || undefined, ...fields };
+
+    // Any of three fields may reveal an arbitration service. Moveout reads only `arbitrationServiceInfo`, so it is
+    // filled from the other two if OCP omits it.
+    const isArbitrationActive = fields.obArbitrationStatus === 'ACTIVE';
+    const arbitration = fields.arbitrationServiceGroup ?? isArbitrationActive;
+    return { arbitrationServiceInfo: arbitration || undefined, ...fields };
   });
 }
 /** Parses a cluster from any supported OCP version. */

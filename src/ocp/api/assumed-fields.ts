@@ -54,6 +54,10 @@ export function findSeparateLogStorage(strategy: unknown, dataStorageUrl: string
     ...data,
     ...data?.obBackupServiceStorageConfig,
   };
-  const isElsewhere = Boolean(storage?.storageUrl) && storage?.storageUrl !== dataStorageUrl;
-  return logStorageMode === 'INDEPENDENT' || isElsewhere ? (storage ?? {}) : undefined;
+
+  if (logStorageMode === 'INDEPENDENT') return storage ?? {};
+
+  const hasOtherUrl =
+    storage !== undefined && storage.storageUrl !== '' && storage.storageUrl !== dataStorageUrl;
+  return hasOtherUrl ? storage : undefined;
 }

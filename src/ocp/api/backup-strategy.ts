@@ -1,4 +1,5 @@
 /** Parses OCP's backup strategies into settings that another OCP accepts and a summary for users. */
+import { uniq } from 'es-toolkit';
 import * as z from 'zod';
 import { CLUSTER_SCOPE, getSecondCopyScope, isClusterScope } from '../../domain/backup/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../domain/backup/backup-strategy.ts';
@@ -76,44 +77,55 @@ export function toBackupReport(
   data: z.infer<typeof strategyResponseSchema>,
   scope = CLUSTER_SCOPE,
 ): BackupReport {
+  if (data === undefined) return mergeBackups([]);
+
   // A tenant that only inherits the cluster's strategy has none of its own.
-  if (data === undefined || (!isClusterScope(scope) && data.backupDimension === 'CLUSTER')) {
-    return mergeBackups([]);
-  }
+  if (!isClusterScope(scope) && data.backupDimension === 'CLUSTER') return mergeBackups([]);
+
+  // Parsing again drops the fields that another OCP must not be sent, such as the storage's ID.
   const settings = backupSettingsSchema.parse(data);
   const storage = settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
-  const isKeyMissing = !hasStorageKey(storage);
   const logStorage = findSeparateLogStorage(data, storage.storageUrl);
-  const summary = formatStrategySummary(settings, logStorage);
-  const { storageId } = data.obBackupServiceStorageConfig;
+
+  let strategy: BackupStrategy = {
+    scope,
+    settings,
+    storageId: data.obBackupServiceStorageConfig.storageId,
+    isKeyMissing: !hasStorageKey(storage),
+    summary: formatStrategySummary(settings, logStorage),
+  };
+  if (settings.obBackupScheduleConfig.backupScheduleEnabled === false) {
+    strategy = { ...strategy, isPaused: true };
+  }
+  if (logStorage !== undefined) strategy = { ...strategy, hasSeparateLogStorage: true };
+
   // OCP does not expose the settings of a secondary backup.
   const unreadable = data.secondaryBackupEnabled ? [getSecondCopyScope(scope)] : [];
-  return {
-    strategies: [
-      {
-        scope,
-        settings,
-        storageId,
-        isKeyMissing,
-        summary,
-        ...(settings.obBackupScheduleConfig.backupScheduleEnabled === false && { isPaused: true }),
-        ...(logStorage && { hasSeparateLogStorage: true }),
-      },
-    ],
-    unreadable,
-  };
+  return { strategies: [strategy], unreadable };
 }
 
+/** Creates the report for a cluster or tenant whose strategy could not be read. */
 export function createUnreadableBackups(scope: string, reason?: string): BackupReport {
   return { strategies: [], unreadable: [scope], parseError: reason };
 }
 
+/** The settings of a strategy that uses a storage which its OCP already has. */
+type ListedStorageSettings = BackupStrategy['settings'] & {
+  readonly obBackupServiceStorageConfig: ReturnType<typeof getStorage> & {
+    readonly storageId: number | undefined;
+  };
+};
+
 /** Returns a strategy's settings with the ID and name of a listed storage at the same location, if there is one. */
-export function withListedStorage(strategy: BackupStrategy, listed: readonly BackupStrategy[]) {
+export function withListedStorage(
+  strategy: BackupStrategy,
+  listed: readonly BackupStrategy[],
+): ListedStorageSettings | undefined {
   const match = listed.find(
     (other) => other.storageId !== undefined && getStorageLocation(other) === getStorageLocation(strategy),
   );
   if (match === undefined) return undefined;
+
   const storage = {
     ...getStorage(strategy),
     storageId: match.storageId,
@@ -135,6 +147,7 @@ export function getStorageLocation(strategy: BackupStrategy): string {
   return JSON.stringify(getStorage(strategy).obBackupStorageBaseInfo, [...LOCATION_FIELDS, ...ACCESS_FIELDS]);
 }
 
+/** Shortens `02:15:00.000+08:00` to `02:15 +08:00`. */
 function stripSeconds(time: string): string {
   return time.replace(/^(\d\d:\d\d)[\d:.]*/, '$1 ').trim();
 }
@@ -170,8 +183,12 @@ function formatStorageType(storageType: string): string {
  * Keys may appear before an `@` or after a `?`. In a file system path, an `@` is part of the name.
  */
 export function stripStorageKeys(address: string): string {
-  const match = /^\/(?!\/)[^?]*|^(?:[^?]*@)?([^?@]*)(?:\?[^@]*)?$/s.exec(address);
-  return match?.[1] ?? match?.[0] ?? '***';
+  const filePath = /^\/(?!\/)[^?]*/.exec(address)?.[0];
+  if (filePath !== undefined) return filePath;
+
+  // The address has the form `keys@location?keys`, where the keys on either side are optional.
+  const location = /^(?:[^?]*@)?([^?@]*)(?:\?[^@]*)?$/s.exec(address)?.[1];
+  return location ?? '***';
 }
 
 const WEEKDAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
@@ -187,34 +204,34 @@ function formatStrategySummary(
 ): string {
   const { obBackupScheduleConfig: schedule, obBackupServiceStorageConfig } = settings;
   const { backupStorageType, storageUrl } = obBackupServiceStorageConfig.obBackupStorageBaseInfo;
-  const dayNames = schedule.backupScheduleMode === 'WEEK' ? WEEKDAY_NAMES : [];
-  const days = Object.entries(schedule.dayAndDataBackupModelMap);
-  const listDays = (mode: string) =>
-    days.flatMap(([day, dayMode]) => (dayMode === mode ? (dayNames[Number(day) - 1] ?? `day ${day}`) : []));
-  const modes = [...new Set(days.map(([, mode]) => mode))];
-  return [
-    ...modes.map(
-      (mode) => `${mode.replace('_BACKUP', '').toLowerCase()} on ${LIST_FORMAT.format(listDays(mode))}`,
-    ),
-    stripSeconds(schedule.backupScheduleTime),
-    schedule.startLogBackup && 'logs',
-    schedule.cleanEnabled &&
-      schedule.backupDataRetentionDays &&
-      `kept ${schedule.backupDataRetentionDays} days`,
-    `${formatStorageType(backupStorageType)} ${stripStorageKeys(storageUrl)}`,
-    logStorage && formatLogStorage(logStorage),
-    schedule.backupScheduleEnabled === false && 'paused',
-  ]
-    .filter(Boolean)
-    .join(', ');
+
+  const parts = [...formatBackupDays(schedule), stripSeconds(schedule.backupScheduleTime)];
+  if (schedule.startLogBackup) parts.push('logs');
+  if (schedule.cleanEnabled && schedule.backupDataRetentionDays) {
+    parts.push(`kept ${schedule.backupDataRetentionDays} days`);
+  }
+  parts.push(`${formatStorageType(backupStorageType)} ${stripStorageKeys(storageUrl)}`);
+  if (logStorage !== undefined) parts.push(formatLogStorage(logStorage));
+  if (schedule.backupScheduleEnabled === false) parts.push('paused');
+
+  return parts.filter((part) => part !== '').join(', ');
 }
 
-function formatLogStorage({ backupStorageType, storageUrl }: LogStorage): string {
-  return [
-    'separate log storage',
-    backupStorageType && formatStorageType(backupStorageType),
-    storageUrl && stripStorageKeys(storageUrl),
-  ]
-    .filter(Boolean)
-    .join(' ');
+/** Returns a phrase for each backup mode, such as `full on Tuesday and Thursday` or `incremental on day 15`. */
+function formatBackupDays(schedule: z.infer<typeof backupScheduleSchema>): string[] {
+  const dayNames = schedule.backupScheduleMode === 'WEEK' ? WEEKDAY_NAMES : [];
+  const backups = Object.entries(schedule.dayAndDataBackupModelMap).map(([day, mode]) => ({
+    dayName: dayNames[Number(day) - 1] ?? `day ${day}`,
+    mode,
+  }));
+
+  return uniq(backups.map(({ mode }) => mode)).map((mode) => {
+    const days = backups.filter((backup) => backup.mode === mode).map(({ dayName }) => dayName);
+    return `${mode.replace('_BACKUP', '').toLowerCase()} on ${LIST_FORMAT.format(days)}`;
+  });
+}
+
+function formatLogStorage({ backupStorageType = '', storageUrl = '' }: LogStorage): string {
+  const parts = ['separate log storage', formatStorageType(backupStorageType), stripStorageKeys(storageUrl)];
+  return parts.filter((part) => part !== '').join(' ');
 }

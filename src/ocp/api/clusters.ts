@@ -1,5 +1,6 @@
 /** Reads the clusters of an OCP, together with their hosts and OBProxy clusters. */
 
+import { uniq } from 'es-toolkit';
 import type { Cluster, ClusterSummary } from '../../domain/cluster/cluster.ts';
 import {
   getClusterKey,
@@ -24,15 +25,27 @@ import {
 } from '../schemas.ts';
 import { usesSharedStorage } from './assumed-fields.ts';
 
-/** The endpoint that lists all clusters of an OCP. */
+/**
+ * The endpoint that lists all clusters of an OCP. See "Query clusters":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/450.cluster-information/100.query-clusters.md
+ */
 export const CLUSTERS_PATH = '/api/v2/ob/clusters';
+
+/**
+ * The endpoint that lists all hosts of an OCP. See "Query hosts":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/600.host-module/1300.query-host-lists.md
+ */
 export const HOSTS_PATH = '/api/v2/compute/hosts';
 
 /** Functions that fetch an OCP's complete lists of clusters, hosts and OBProxy clusters. */
-export type OcpListFetchers = ReturnType<typeof createListFetchers>;
+export interface OcpListFetchers {
+  clusters(): Promise<readonly ApiCluster[]>;
+  hosts(): Promise<readonly ApiHost[]>;
+  proxies(): Promise<readonly ListedProxy[]>;
+}
 
 /** Creates list fetchers that query OCP on every call, without caching. */
-export function createListFetchers(api: OcpHttpClient) {
+export function createListFetchers(api: OcpHttpClient): OcpListFetchers {
   return {
     clusters: () => fetchAllPages(api, CLUSTERS_PATH, normalizedClusterSchema),
     hosts: () => fetchAllPages(api, HOSTS_PATH, normalizedHostSchema),
@@ -45,68 +58,104 @@ export function createClusterApi(
   api: OcpHttpClient,
   getLists: (scope?: object) => OcpListFetchers,
 ): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts' | 'listProxies'> {
-  const { name: ocp } = api.connection;
   return {
     async listClusters(scope) {
       const entries = await getLists(scope).clusters();
-      return entries.map((entry) => toClusterSummary(ocp, entry, entries));
+      return entries.map((entry) => toClusterSummary(api.connection.name, entry, entries));
     },
     async listHosts(scope) {
       return (await getLists(scope).hosts()).map(toInventoryHost);
     },
     listProxies: (scope) => getLists(scope).proxies(),
-    async fetchCluster(id, scope) {
-      const lists = getLists(scope);
-      // OCP documents the list endpoint, but not the one for a single cluster.
-      const clusters = await lists.clusters();
-      const entry = clusters.find((cluster) => cluster.id === id);
-      if (entry === undefined) return undefined;
-      if (isMovedOut(entry)) return toCluster(ocp, entry, { clusters, hosts: [] });
-      const missingField = hasStableStatus(entry) ? findMissingField(entry) : undefined;
-      if (missingField !== undefined) throw new UnexpectedResponseError(ocp, CLUSTERS_PATH, [missingField]);
-      const [servers, hosts, proxyClusters] = await Promise.all([
-        api.find(`${CLUSTERS_PATH}/${id}/servers`, createListSchema(apiZonedServerSchema)),
-        lists.hosts(),
-        fetchLinkedProxyNames(lists, entry),
-      ]);
-      if (servers === undefined) return undefined;
-      // Only a running task removes hosts, so otherwise a missing host means that the list is incomplete.
-      // Accepting it would suggest that there are no hosts to delete.
-      const isHostMissing = servers.some(
-        ({ hostId }) => hostId !== undefined && !hosts.some((host) => host.id === hostId),
-      );
-      if (hasStableStatus(entry) && isHostMissing) throw createIncompleteListError(api, HOSTS_PATH);
-      const zoneNames = [...new Set(servers.map(({ zoneName }) => zoneName))];
-      const zones = zoneNames.map((name) => ({
-        name,
-        servers: servers.filter((server) => server.zoneName === name),
-      }));
-      const cluster = toCluster(ocp, { ...entry, zones }, { clusters, hosts });
-      if (cluster.hosts.some(({ address }) => address === UNREPORTED_ADDRESS)) {
-        throw new UnexpectedResponseError(ocp, HOSTS_PATH, ['innerIpAddress']);
-      }
-      return { ...cluster, proxyClusters };
-    },
+    fetchCluster: (id, scope) => fetchCluster(api, getLists(scope), id),
   };
+}
+
+/**
+ * Fetches a cluster with its zones, hosts and OBProxy clusters.
+ *
+ * @returns undefined if the OCP has no cluster with this ID.
+ * @throws {@link OcpError} if the responses lack something that a safe move-out depends on.
+ */
+async function fetchCluster(
+  api: OcpHttpClient,
+  lists: OcpListFetchers,
+  id: number,
+): Promise<Cluster | undefined> {
+  const ocpName = api.connection.name;
+
+  // The cluster is looked up in the list, because OCP does not document the endpoint for a single cluster.
+  const clusters = await lists.clusters();
+  const entry = clusters.find((cluster) => cluster.id === id);
+  if (entry === undefined) return undefined;
+
+  // OCP keeps only a few fields of a moved-out cluster, so there is nothing more to read.
+  if (isMovedOut(entry)) return toCluster(ocpName, entry, { clusters, hosts: [] });
+
+  const missingField = hasStableStatus(entry) ? findMissingField(entry) : undefined;
+  if (missingField !== undefined) throw new UnexpectedResponseError(ocpName, CLUSTERS_PATH, [missingField]);
+
+  const [servers, hosts, proxyClusters] = await Promise.all([
+    fetchServers(api, id),
+    lists.hosts(),
+    fetchLinkedProxyNames(lists, entry),
+  ]);
+  // The cluster has disappeared since the list was read.
+  if (servers === undefined) return undefined;
+
+  // Only a running task removes hosts, so otherwise a missing host means that the list is incomplete.
+  // Accepting it would suggest that there are no hosts to delete.
+  const isHostMissing = servers.some(
+    ({ hostId }) => hostId !== undefined && !hosts.some((host) => host.id === hostId),
+  );
+  if (hasStableStatus(entry) && isHostMissing) throw createIncompleteListError(api, HOSTS_PATH);
+
+  // The zones are rebuilt from the servers, because older versions list a cluster's zones without them.
+  const zoneNames = uniq(servers.map(({ zoneName }) => zoneName));
+  const zones = zoneNames.map((name) => ({
+    name,
+    servers: servers.filter((server) => server.zoneName === name),
+  }));
+
+  const cluster = toCluster(ocpName, { ...entry, zones }, { clusters, hosts });
+  if (cluster.hosts.some(({ address }) => address === UNREPORTED_ADDRESS)) {
+    throw new UnexpectedResponseError(ocpName, HOSTS_PATH, ['innerIpAddress']);
+  }
+  return { ...cluster, proxyClusters };
+}
+
+/**
+ * Fetches a cluster's OBServers. Resolves to undefined if the OCP does not have the cluster. See "Query servers":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/450.cluster-information/2400.query-servers.md
+ */
+function fetchServers(api: OcpHttpClient, clusterId: number) {
+  return api.find(`${CLUSTERS_PATH}/${clusterId}/servers`, createListSchema(apiZonedServerSchema));
 }
 
 /** Names a field without which the cluster must not move out. */
 function findMissingField({ obClusterId, type, standbyClusters = [] }: ApiCluster): string | undefined {
   if (obClusterId === UNREPORTED_CLUSTER_ID) return 'obClusterId';
   if (type === 'UNKNOWN') return 'type';
-  const standbyIds = standbyClusters.map((standby) => standby.id ?? (standby.name && standby.obClusterId));
-  return standbyIds.includes(undefined) ? 'standbyClusters' : undefined;
+
+  const areStandbysIdentified = standbyClusters.every(
+    (standby) =>
+      standby.id !== undefined || (standby.name !== undefined && standby.obClusterId !== undefined),
+  );
+  return areStandbysIdentified ? undefined : 'standbyClusters';
 }
 
+/**
+ * Fetches the OBProxy clusters, each with the keys of the clusters that it serves. See "Query OBProxy clusters":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/800.obproxy-management/300.queries-the-obproxy-cluster-list.md
+ */
 async function fetchProxies(api: OcpHttpClient): Promise<ListedProxy[]> {
   const entries = await fetchAllPages(api, '/api/v2/obproxy/clusters', apiProxyClusterSchema);
-  return entries.map(({ name, workMode, obproxies, obLinks }) => ({
-    name,
-    workMode,
-    servers: obproxies,
-    serves: (obLinks ?? []).map((link) => getClusterKey({ ...link, name: link.clusterName })),
-    ...(obLinks === undefined && { areLinksUnknown: true }),
-  }));
+  return entries.map(({ name, workMode, obproxies: servers, obLinks }) => {
+    if (obLinks === undefined) return { name, workMode, servers, serves: [], areLinksUnknown: true };
+
+    const serves = obLinks.map((link) => getClusterKey({ ...link, name: link.clusterName }));
+    return { name, workMode, servers, serves };
+  });
 }
 
 /**
@@ -120,9 +169,10 @@ async function fetchLinkedProxyNames(
 ): Promise<readonly string[] | undefined> {
   // Only the OBProxy list is documented, so an empty field here proves nothing.
   if (cluster.obproxyClusters?.length) return cluster.obproxyClusters.map(({ name }) => name);
+
   const proxies = await lists.proxies().catch(ignoreOperationalError);
-  if (proxies?.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
-  return proxies?.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);
+  if (proxies === undefined || proxies.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
+  return proxies.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);
 }
 
 /**
@@ -131,10 +181,14 @@ async function fetchLinkedProxyNames(
  * @param allClusters All clusters of the same OCP, needed because a primary may refer to a standby by ID
  * only.
  */
-function toClusterSummary(ocp: string, entry: ApiCluster, allClusters: readonly ApiCluster[]) {
+function toClusterSummary(
+  ocpName: string,
+  entry: ApiCluster,
+  allClusters: readonly ApiCluster[],
+): ClusterSummary {
   const { id, name, obClusterId, type, status, obVersion } = entry;
   return {
-    ocp,
+    ocp: ocpName,
     id,
     name,
     obClusterId,
@@ -150,15 +204,20 @@ function toClusterSummary(ocp: string, entry: ApiCluster, allClusters: readonly 
 /** Lists the IP addresses of a cluster's servers. Older OCP versions report only the root servers. */
 function listServerAddresses({ zones, rootServers }: ApiCluster): readonly string[] {
   const servers = zones.flatMap((zone) => zone.servers.map(({ ip }) => ip));
+
+  // A root server is listed with its port, as `10.0.0.1:2882` or `[fd00::1]:2882`.
   const rootAddresses = (rootServers ?? []).map(({ address }) => address.replace(/^\[?(.*?)\]?:\d+$/, '$1'));
-  return [...new Set([...servers, ...rootAddresses])];
+  return uniq([...servers, ...rootAddresses]);
 }
 
+/** Lists the standbys of a primary that have not moved out. */
 function listStandbys(entry: ApiCluster, allClusters: readonly ApiCluster[]): ClusterSummary['standbys'] {
   return (entry.standbyClusters ?? []).flatMap((standby) => {
     const listed = allClusters.find(({ id }) => id === standby.id);
-    const { name, obClusterId } = { ...listed, ...standby };
     if (listed !== undefined && isMovedOut(listed)) return [];
+
+    // The primary may name a standby only by its ID. The standby's own entry then supplies the rest.
+    const { name, obClusterId } = { ...listed, ...standby };
     // A standby that cannot be identified is left out. OCP itself rejects the move-out of its primary (OBE11015).
     return name === undefined || obClusterId === undefined ? [] : [{ name, obClusterId }];
   });
@@ -171,30 +230,39 @@ function listStandbys(entry: ApiCluster, allClusters: readonly ApiCluster[]): Cl
  * as a service.
  */
 export function toCluster(
-  ocp: string,
+  ocpName: string,
   entry: ApiCluster,
   lists: { readonly clusters: readonly ApiCluster[]; readonly hosts: readonly ApiHost[] },
 ): Cluster {
   const { zones, arbitrationServiceInfo } = entry;
   const key = getClusterKey(entry);
   const servers = zones.flatMap((zone) => zone.servers.map((server) => ({ ...server, zone: zone.name })));
-  // The default ports are OCP's own. The precheck catches a wrong SQL port, and OCP rejects a wrong SSH port.
-  const hosts = lists.hosts.flatMap(({ innerIpAddress: address, sshPort = 22, ...host }) => {
+
+  const hosts = lists.hosts.flatMap(({ innerIpAddress: address, sshPort, ...host }) => {
+    // A server without a host ID is matched by its address. That only supplies the host's zone and SQL port.
     const server = servers.find(({ hostId, ip }) =>
       hostId === undefined ? ip === address : hostId === host.id,
     );
-    const { zone = 'no zone', sqlPort = 2_881, hostId } = server ?? {};
-    return runsCluster(host, key) || hostId !== undefined
-      ? [{ ...host, address, zone, sqlPort, sshPort }]
-      : [];
+    const belongsToCluster = runsCluster(host, key) || server?.hostId !== undefined;
+    if (!belongsToCluster) return [];
+
+    // The default ports are OCP's own. The precheck catches a wrong SQL port, and OCP rejects a wrong SSH port.
+    return {
+      ...host,
+      address,
+      zone: server?.zone ?? 'no zone',
+      sqlPort: server?.sqlPort ?? 2_881,
+      sshPort: sshPort ?? 22,
+    };
   });
-  return {
-    ...toClusterSummary(ocp, entry, lists.clusters),
+
+  const cluster: Cluster = {
+    ...toClusterSummary(ocpName, entry, lists.clusters),
     zones: zones.map(({ name }) => name),
     hosts,
     hasArbitration: arbitrationServiceInfo !== undefined,
-    ...(usesSharedStorage(entry.startupParameters) && { usesSharedStorage: true }),
   };
+  return usesSharedStorage(entry.startupParameters) ? { ...cluster, usesSharedStorage: true } : cluster;
 }
 
 export function toInventoryHost(host: ApiHost): InventoryHost {

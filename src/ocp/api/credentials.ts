@@ -5,40 +5,56 @@
  * encryption key as `secret` is an assumption.
  */
 import { type ClusterIdentity, getClusterKey } from '../../domain/cluster/cluster.ts';
-import { OcpError } from '../../ports/ocp-client.ts';
-import { getOcpSettingName } from '../http/connection.ts';
+import { type CredentialFile, type OcpClient, OcpError } from '../../ports/ocp-client.ts';
+import { getOcpSettingName, type OcpHttpRequest } from '../http/connection.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { isHtml, isOcpResponse, tryParseJson } from '../http/response.ts';
+import type { RawResponse } from '../http/transport.ts';
 
 /** Creates the `OcpClient` members that export credentials and explain how to import them. */
-export function createCredentialApi(api: OcpHttpClient) {
-  const { credentialExport, name: ocp } = api.connection;
+export function createCredentialApi(
+  api: OcpHttpClient,
+): Pick<OcpClient, 'formatImportInstructions' | 'needsManualExport' | 'exportCredentials'> {
+  const { credentialExport, name: ocpName } = api.connection;
+
   return {
     formatImportInstructions: async () =>
       "After the takeover, open Credential Management in the new OCP's console, click Import Credential, and enter your encryption key.",
     needsManualExport: credentialExport === 'console',
-    async exportCredentials(cluster: ClusterIdentity, key: string) {
+
+    async exportCredentials(cluster, key) {
       if (credentialExport === 'console') {
-        const message = `Credentials must be exported manually in OCP ${ocp}'s console.`;
-        throw new OcpError({ message, ocp }, { outcome: 'rejected' });
+        const message = `Credentials must be exported manually in OCP ${ocpName}'s console.`;
+        throw new OcpError({ message, ocp: ocpName }, { outcome: 'rejected' });
       }
-      const request = {
-        method: 'POST',
-        ...resolveExportEndpoint(credentialExport.path, cluster),
-        body: { secret: key },
-      } as const;
-      const name = `${cluster.name.replaceAll(/[^A-Za-z0-9_-]/g, '_')}-${cluster.obClusterId}-credentials.osf`;
-      return api.send(request, ({ body: bytes, status }) => {
-        if (status === 200 && isEncrypted(bytes, key)) return { name, bytes };
-        // OCP's response is not quoted, because it may echo the key.
-        const message = `OCP ${ocp} did not return an encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')} and the permissions of Moveout's OCP user.`;
-        throw new OcpError(
-          { message, ocp },
-          { outcome: status >= 500 && !isOcpResponse(bytes) ? 'unknown' : 'rejected' },
-        );
-      });
+
+      const { path, query } = resolveExportEndpoint(credentialExport.path, cluster);
+      const request: OcpHttpRequest = { method: 'POST', path, query, body: { secret: key } };
+      return api.send(request, (response) => toCredentialFile(response, ocpName, cluster, key));
     },
   };
+}
+
+/**
+ * Turns the response to an export into the file that is delivered to users.
+ *
+ * @throws {@link OcpError} if the response is anything but an encrypted file.
+ */
+function toCredentialFile(
+  { body, status }: RawResponse,
+  ocpName: string,
+  cluster: ClusterIdentity,
+  key: string,
+): CredentialFile {
+  if (status === 200 && isEncrypted(body, key)) {
+    const safeClusterName = cluster.name.replaceAll(/[^A-Za-z0-9_-]/g, '_');
+    return { name: `${safeClusterName}-${cluster.obClusterId}-credentials.osf`, bytes: body };
+  }
+
+  // OCP's response is not quoted, because it may echo the key.
+  const message = `OCP ${ocpName} did not return an encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocpName, 'CREDENTIAL_EXPORT')} and the permissions of Moveout's OCP user.`;
+  const isGatewayError = status >= 500 && !isOcpResponse(body);
+  throw new OcpError({ message, ocp: ocpName }, { outcome: isGatewayError ? 'unknown' : 'rejected' });
 }
 
 /**
@@ -49,7 +65,7 @@ export function createCredentialApi(api: OcpHttpClient) {
 export function resolveExportEndpoint(
   template: string,
   { id, name, obClusterId }: Omit<ClusterIdentity, 'ocp'>,
-) {
+): { path: string; query: Record<string, string> } {
   const pathAndQuery = template
     .replaceAll('{clusterId}', String(id))
     .replaceAll('{obClusterId}', String(obClusterId))

@@ -52,6 +52,7 @@ export function createStorageFinder(sources: StorageSources, monotonicClock: Clo
     return undefined;
   }
 
+  /** Reads the strategies of the given cluster, and then of the newest ones, until one of them uses the storage. */
   async function searchClusters(clusterId: number, strategy: BackupStrategy): Promise<Settings | undefined> {
     const newest = sortBy(await sources.listClusters(), ({ id }) => -id).slice(0, SEARCH_LIMIT);
     for (const id of [clusterId, ...newest.map((cluster) => cluster.id)]) {

@@ -2,10 +2,12 @@
  * Prechecks and starts takeovers. These requests and their responses contain passwords, so they are never
  * logged and errors never quote a password.
  */
+import { uniq } from 'es-toolkit';
 import * as z from 'zod';
 import type { PrecheckResult, TakeoverParams } from '../../domain/observation/precheck.ts';
 import type { NamedResource } from '../../domain/request/takeover-prompts.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { createResponseMasker, extractSecrets } from '../http/response.ts';
@@ -50,33 +52,37 @@ function listServerMessages({ ip, result }: z.infer<typeof precheckServerSchema>
 }
 
 /** Creates the `OcpClient` methods that precheck and start a takeover and list the options for new hosts. */
-export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
+export function createTakeoverApi(
+  api: OcpHttpClient,
+  lists: OcpListFetchers,
+): Pick<OcpClient, 'precheckTakeover' | 'takeOver' | 'fetchHostOptions'> {
   return {
-    async precheckTakeover(params: TakeoverParams): Promise<PrecheckResult> {
+    /**
+     * See "Perform a takeover precheck on an OceanBase cluster":
+     * https://github.com/oceanbase/ocp-doc/blob/66fdd1abe3e6446c4361bb9dba85fa3ed56f848f/en-US/1900.reference-guide/200.api-reference/500.cluster-management/718.takeover-precheck.md
+     */
+    async precheckTakeover(params) {
       const path = `${CLUSTERS_PATH}/takeOverPreCheck`;
       const precheck = await api.post(path, precheckResponseSchema, buildTakeoverBody(params), (data) =>
         data.result.valid ? undefined : { reasons: listMessages(data) },
       );
-      const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = precheck;
-      const unknownAddresses = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
-      const mask = createResponseMasker(api.connection, extractSecrets(params));
-      return {
-        valid: result.valid,
-        objections: [...new Set(listMessages(precheck))].map((text) => ({
-          detail: mask(text),
-          ...guessFromText(text),
-        })),
-        unknownHosts: [...new Set(unknownAddresses)],
-        conflicts,
-        cluster: name === undefined || obClusterId === undefined ? undefined : { name, obClusterId },
-      };
+      return toPrecheckResult(precheck, createResponseMasker(api.connection, extractSecrets(params)));
     },
-    async takeOver(params: TakeoverParams) {
-      const { typeId: hostTypeId, ...sshAccess } = params.newHosts ?? {};
-      const hostInfo = params.newHosts && { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId, ...sshAccess };
-      const body = { ...buildTakeoverBody(params), switchConfigUrl: true, hostInfo };
+
+    /**
+     * See "Take over an OceanBase cluster":
+     * https://github.com/oceanbase/ocp-doc/blob/63ae68fdeb37ade9128b765376d7397d420e555c/en-US/1900.reference-guide/200.api-reference/500.cluster-management/720.take-over-an-ob-cluster.md
+     */
+    async takeOver(params) {
+      // `switchConfigUrl` points the cluster to this OCP's config server.
+      const body = { ...buildTakeoverBody(params), switchConfigUrl: true, hostInfo: buildHostInfo(params) };
       return toTask(await api.post(`${CLUSTERS_PATH}/takeOver`, normalizedTaskSchema, body));
     },
+
+    /**
+     * See "Query host types":
+     * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/600.host-module/900.query-models.md
+     */
     async fetchHostOptions() {
       const [hosts, types, credentials] = await Promise.all([
         lists.hosts(),
@@ -85,10 +91,32 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
       ]);
       return {
         known: hosts.map(({ innerIpAddress }) => innerIpAddress),
-        types: types.flatMap((type) => type ?? []),
+        types: types.filter((type) => type !== undefined),
         credentials,
       };
     },
+  };
+}
+
+/** Converts OCP's response to a precheck. Each distinct message about the cluster or a server is an objection. */
+function toPrecheckResult(
+  precheck: z.infer<typeof precheckResponseSchema>,
+  mask: (text: string) => string,
+): PrecheckResult {
+  const { clusterName: name, obClusterId, result, servers, conflictServiceNames } = precheck;
+  const objections = uniq(listMessages(precheck)).map((text) => ({
+    detail: mask(text),
+    ...guessFromText(text),
+  }));
+  const serversOnUnknownHosts = servers.filter(({ host }) => host === undefined);
+  const isIdentified = name !== undefined && obClusterId !== undefined;
+
+  return {
+    valid: result.valid,
+    objections,
+    unknownHosts: uniq(serversOnUnknownHosts.map(({ ip }) => ip)),
+    conflicts: conflictServiceNames,
+    cluster: isIdentified ? { name, obClusterId } : undefined,
   };
 }
 
@@ -112,4 +140,12 @@ async function fetchSshCredentials(api: OcpHttpClient): Promise<readonly NamedRe
 
 function buildTakeoverBody({ address, port, rootSysPassword, proxyroPassword }: TakeoverParams): object {
   return { connectionMode: 'direct', address, port, rootSysPassword, proxyroPassword };
+}
+
+/** Builds the one set of settings with which OCP adds all hosts that it does not know. Undefined if there are none. */
+function buildHostInfo({ newHosts }: TakeoverParams): object | undefined {
+  if (newHosts === undefined) return undefined;
+
+  const { typeId: hostTypeId, ...sshAccess } = newHosts;
+  return { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId, ...sshAccess };
 }

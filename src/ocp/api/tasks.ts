@@ -1,7 +1,12 @@
-/** Starts move-outs, and reads and controls OCP's tasks. */
+/**
+ * Starts move-outs, and reads and controls OCP's tasks. The pages about tasks that are named below are in
+ * https://github.com/oceanbase/ocp-doc/tree/V4.2.2/en-US/1900.reference-guide/200.api-reference/1100.task-management
+ */
 import * as z from 'zod';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
 import type { MoveOutParams } from '../../domain/preflight/cluster-plan.ts';
+import { sortBy } from '../../lib/sorting.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { createResponseMasker } from '../http/response.ts';
@@ -14,25 +19,49 @@ const TASKS_PATH = '/api/v2/tasks/instances';
 /** A subtask that has not run may have no log yet. */
 const subtaskLogSchema = z.object({ log: z.string() }).catch({ log: '' });
 
+type TaskApi = Pick<
+  OcpClient,
+  | 'moveOut'
+  | 'listTasks'
+  | 'fetchTask'
+  | 'fetchSubtaskFailure'
+  | 'retryTask'
+  | 'skipSubtask'
+  | 'rollBackTask'
+  | 'abortTask'
+>;
+
 /**
  * Creates the `OcpClient` methods that start a move-out and that read and control tasks.
  *
  * @param hasMoveOutOptions Whether this OCP version accepts per-host options for a move-out.
  */
-export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promise<boolean>) {
-  // The response is ignored, because the next observation of the task shows the effect.
-  const postTaskAction = async (path: string) => void (await api.post(`${TASKS_PATH}/${path}`, z.unknown()));
+export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promise<boolean>): TaskApi {
+  /** The response is ignored, because the next observation of the task shows the effect. */
+  async function postTaskAction(path: string): Promise<void> {
+    await api.post(`${TASKS_PATH}/${path}`, z.unknown());
+  }
+
   return {
+    /**
+     * See "Move out an OceanBase cluster":
+     * https://github.com/oceanbase/ocp-doc/blob/39f7e29fcb574e776b0976fd7722e88fd989cf23/en-US/1900.reference-guide/200.api-reference/500.cluster-management/710.move-out-an-ob-cluster.md
+     */
     async moveOut(clusterId: number, params: MoveOutParams) {
-      const options = {
+      // The default of `deleteHost` is undocumented, and true would also delete the hosts that must stay.
+      const basicBody = { deleteHost: false };
+      const bodyWithOptions = {
+        ...basicBody,
         deleteHostIds: params.deleteHostIds,
         skipOperationHostIds: params.skipHostIds,
         retainClusterInfo: params.keepClusterInfo === true,
       };
-      // The default of `deleteHost` is undocumented, and true would also delete the hosts that must stay.
-      const body = { deleteHost: false, ...((await hasMoveOutOptions()) && options) };
+
+      const body = (await hasMoveOutOptions()) ? bodyWithOptions : basicBody;
       return toTask(await api.post(`/api/v2/ob/clusters/${clusterId}/moveOut`, normalizedTaskSchema, body));
     },
+
+    /** See "Query tasks". */
     async listTasks(clusterId: number) {
       // Only the newest page is fetched, because a cluster may have thousands of tasks.
       const newestPage = await fetchFirstPage(api, TASKS_PATH, normalizedTaskSchema, {
@@ -40,23 +69,34 @@ export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promi
         sort: 'id,desc',
         size: 50,
       });
-      return newestPage
-        .map(toTask)
-        .filter((task) => mayBelongToCluster(task, clusterId))
-        .toSorted((a, b) => b.id - a.id);
+
+      const tasks = newestPage.map(toTask).filter((task) => mayBelongToCluster(task, clusterId));
+      return sortBy(tasks, ({ id }) => -id);
     },
+
+    /** See "Query details about a task". */
     async fetchTask(taskId: number) {
       const data = await api.find(`${TASKS_PATH}/${taskId}`, normalizedTaskSchema);
       return data && toTask(data);
     },
+
+    /** See "Query logs of a subtask instance". */
     async fetchSubtaskFailure(taskId: number, subtaskId: number, secrets: readonly string[] = []) {
       const { log } = await api.get(`${TASKS_PATH}/${taskId}/subtasks/${subtaskId}/log`, subtaskLogSchema);
       return parseSubtaskFailure(log, createResponseMasker(api.connection, secrets));
     },
+
+    /** See "Retry a task". */
     retryTask: (taskId: number) => postTaskAction(`${taskId}/retry`),
+
+    /** See "Skip a subtask". */
     skipSubtask: (taskId: number, subtaskId: number) =>
       postTaskAction(`${taskId}/subtasks/${subtaskId}/skip`),
+
+    /** See "Roll back a task". */
     rollBackTask: (taskId: number) => postTaskAction(`${taskId}/rollback`),
+
+    /** No page describes this endpoint. OCP documents aborting only for its console. */
     abortTask: (taskId: number) => postTaskAction(`${taskId}/abort`),
   };
 }
@@ -72,14 +112,18 @@ const TASK_STATES: Readonly<Record<string, Task['state']>> = {
   CANCELED: 'aborted',
 };
 
+/** Converts OCP's record of a task to a domain `Task`, whose subtasks are in the order in which they run. */
 export function toTask({ operation, subtasks, cluster, tags, ...record }: ApiTask): Task {
-  const state = TASK_STATES[record.status] ?? 'unknown';
-  const isRollback = operation === 'ROLLBACK' || (state === 'succeeded' && isRolledBack(subtasks));
+  // OCP reports a finished rollback as SUCCESSFUL, which must not be mistaken for a task that did its work.
+  const reportedState = TASK_STATES[record.status] ?? 'unknown';
+  const isSuccessful = reportedState === 'succeeded';
+  const isRollback = operation === 'ROLLBACK' || (isSuccessful && isRolledBack(subtasks));
+
   return {
     ...record,
     clusterId: record.clusterId ?? cluster?.id ?? tags?.[0]?.clusterId,
     isRollback,
-    state: state === 'succeeded' && isRollback ? 'rolled-back' : state,
+    state: isSuccessful && isRollback ? 'rolled-back' : reportedState,
     subtasks: sortTopologically(subtasks).map(toSubtask),
   };
 }
@@ -95,7 +139,7 @@ function toSubtask({ tags = [], timeout: timeoutSeconds, ...record }: ApiSubtask
   const [host, ...otherHosts] = tags.flatMap(({ svrIp }) => svrIp ?? []);
   return {
     ...record,
-    ...(record.status === 'DISREGARDED' && { status: 'SUCCESSFUL' }),
+    status: record.status === 'DISREGARDED' ? 'SUCCESSFUL' : record.status,
     timeoutSeconds,
     host: otherHosts.length === 0 ? host : undefined,
     failureKind: record.status === 'FAILED' ? guessFromText(record.name)?.kind : undefined,
@@ -109,12 +153,16 @@ function toSubtask({ tags = [], timeout: timeoutSeconds, ...record }: ApiSubtask
 function sortTopologically(subtasks: readonly ApiSubtask[]): readonly ApiSubtask[] {
   const visited = new Set<ApiSubtask>();
   const ordered: ApiSubtask[] = [];
-  const visit = (subtask: ApiSubtask) => {
+
+  function addAfterUpstreams(subtask: ApiSubtask): void {
     if (visited.has(subtask)) return;
     visited.add(subtask);
-    subtasks.filter(({ id }) => subtask.upstreams.includes(id)).forEach(visit);
+
+    const upstreams = subtasks.filter(({ id }) => subtask.upstreams.includes(id));
+    for (const upstream of upstreams) addAfterUpstreams(upstream);
     ordered.push(subtask);
-  };
-  subtasks.toSorted((a, b) => a.parallelIdx - b.parallelIdx).forEach(visit);
+  }
+
+  for (const subtask of sortBy(subtasks, ({ parallelIdx }) => parallelIdx)) addAfterUpstreams(subtask);
   return ordered;
 }

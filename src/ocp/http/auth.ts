@@ -1,4 +1,7 @@
-/** Signs requests, as in OCP's documentation, "Call the API with an AccessKey pair". */
+/**
+ * Authenticates requests. For access keys, see "Rules for generating a signature by using AK/SK":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/300.ak-sk-sign-roles.md
+ */
 import { createHash, createHmac } from 'node:crypto';
 import type { OcpConnection } from './connection.ts';
 
@@ -35,10 +38,7 @@ export function buildStringToSign(request: SignedRequest): string {
   ].join('\n');
 }
 
-/**
- * Builds a query string as OCP signs it: sorted by name, and percent-encoded except for `A-Z a-z 0-9 - _ .
- * ~`.
- */
+/** Builds a query string as OCP signs it: sorted by name, and percent-encoded except for `A-Za-z0-9-_.~`. */
 export function toCanonicalQuery(query: Readonly<Record<string, string | number>>): string {
   const percentEncode = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
   const encode = (text: string) => encodeURIComponent(text).replaceAll(/[!'()*]/g, percentEncode);
@@ -56,6 +56,7 @@ export function buildRequestHeaders(
   const contentType = 'application/json';
   const commonHeaders = { 'content-type': contentType, 'accept-language': 'en-US' };
   if (login.kind === 'user') return { ...commonHeaders, authorization: `Basic ${encodeBasicAuth(login)}` };
+
   const date = new Date().toUTCString();
   const signature = signRequest({ ...request, date, contentType, host: url.host }, login.secret);
   return { ...commonHeaders, date, authorization: `${AUTH_SCHEME} ${login.id}:${signature}` };

@@ -14,8 +14,19 @@ export interface CallProblem {
   readonly fields?: string | undefined;
 }
 
+/** What the log says about a failed call. All secrets in it are masked. */
+interface CallProblemFields {
+  /** OCP's error code. */
+  readonly code: string | undefined;
+  readonly error: string;
+  /** The ID under which OCP logged the request. */
+  readonly traceId: string | undefined;
+  /** The fields that could not be parsed. */
+  readonly fields: string | undefined;
+}
+
 /** A log record of one request. It never includes the query or the request or response body. */
-export interface OcpCallLogEntry extends Partial<ReturnType<typeof describeProblem>> {
+export interface OcpCallLogEntry extends Partial<CallProblemFields> {
   readonly level: 'debug' | 'info' | 'error';
   readonly ocp: string;
   readonly method: OcpHttpRequest['method'];
@@ -39,23 +50,31 @@ interface FinishedCall {
  * A rejection is not a warning, because OCP also says "there is none" that way. Moveout polls, so a read
  * that keeps failing is logged at `debug`.
  */
-export function createCallDescriber(connection: OcpConnection) {
-  const lastFailures = new Map<string, string>();
+export function createCallDescriber(connection: OcpConnection): (call: FinishedCall) => OcpCallLogEntry {
+  const lastFailuresByRequest = new Map<string, string>();
+
   return ({ request, response, problem, ms }: FinishedCall): OcpCallLogEntry => {
     const { method, path, query } = request;
     const level = method === 'POST' ? 'info' : 'debug';
     const entry = { level, ocp: connection.name, method, path, status: response?.status, ms } as const;
-    const key = JSON.stringify([method, path, query]);
+
+    const requestKey = JSON.stringify([method, path, query]);
     if (problem === undefined) {
-      lastFailures.delete(key);
+      lastFailuresByRequest.delete(requestKey);
       return entry;
     }
+
     const mask = createResponseMasker(connection, extractSecrets(request.body));
     const details = describeProblem(problem, response, mask);
+
+    // A request that fails in the same way as last time keeps its usual level.
     const failure = [entry.status, details.code, details.fields].join();
-    if (lastFailures.get(key) === failure) return { ...entry, ...details };
-    lastFailures.set(key, failure);
-    return { ...entry, ...details, level: details.fields === undefined ? 'info' : 'error' };
+    if (lastFailuresByRequest.get(requestKey) === failure) return { ...entry, ...details };
+    lastFailuresByRequest.set(requestKey, failure);
+
+    // A new failure is raised to `info`, or to `error` if Moveout did not understand the response.
+    const isUnparsable = details.fields !== undefined;
+    return { ...entry, ...details, level: isUnparsable ? 'error' : 'info' };
   };
 }
 
@@ -68,7 +87,7 @@ function describeProblem(
   { reasons, code, fields }: CallProblem,
   response: RawResponse | undefined,
   mask: (text: string) => string,
-) {
+): CallProblemFields {
   const { data: envelope } = traceSchema.safeParse(response && tryParseJson(response.body));
   const maskIfSet = (text = '') => mask(text) || undefined;
   return {

@@ -20,8 +20,8 @@ export interface OcpConnection {
 }
 
 /** Returns the name of a per-OCP environment variable, such as `OCP_HZ_CA_FILE`. */
-export function getOcpSettingName(ocp: string, suffix: string): string {
-  return `OCP_${ocp.toUpperCase().replaceAll('-', '_')}_${suffix}`;
+export function getOcpSettingName(ocpName: string, suffix: string): string {
+  return `OCP_${ocpName.toUpperCase().replaceAll('-', '_')}_${suffix}`;
 }
 
 /** A request to OCP's API. The body is sent as JSON. */

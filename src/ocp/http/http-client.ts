@@ -28,8 +28,23 @@ const RATE_LIMIT_BACKOFF_MS = 10_000;
 /** Recognizes a rejection that OCP reports inside a successful response, so that it is logged as one. */
 type RejectionFinder<T> = (data: T) => CallProblem | undefined;
 
-/** The low-level client that the modules in `ocp/api` send their requests through. */
-export type OcpHttpClient = ReturnType<typeof createOcpHttpClient>;
+/**
+ * The low-level client that the modules in `ocp/api` send their requests through.
+ *
+ * `get`, `find` and `post` parse the data inside OCP's response envelope. Every request throws {@link OcpError} if it
+ * fails.
+ */
+export interface OcpHttpClient {
+  readonly connection: OcpConnection;
+  readonly limits: OcpHttpLimits;
+  get<T>(path: string, schema: z.ZodType<T>, query?: OcpHttpRequest['query']): Promise<T>;
+  /** Like `get`, but resolves to undefined if the resource does not exist. */
+  find<T>(path: string, schema: z.ZodType<T>): Promise<T | undefined>;
+  post<T>(path: string, schema: z.ZodType<T>, body?: unknown, findRejection?: RejectionFinder<T>): Promise<T>;
+  /** Passes the raw response to `read`, for an endpoint that does not return JSON. */
+  send<T>(request: OcpHttpRequest, read: (response: RawResponse) => T): Promise<T>;
+  close(): Promise<void>;
+}
 
 export interface OcpHttpOptions {
   /** Measures backoffs and durations, unaffected by changes to the system time. */
@@ -41,29 +56,27 @@ export interface OcpHttpOptions {
   readonly transport?: Transport | undefined;
 }
 
-/**
- * Creates the HTTP client for one OCP.
- *
- * `get`, `find` and `post` parse the data inside OCP's response envelope, and `send` passes the raw
- * response to `read`. All four throw {@link OcpError}.
- */
-export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpOptions) {
+/** Creates the HTTP client for one OCP. */
+export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpOptions): OcpHttpClient {
   const { monotonicClock, limits = DEFAULT_HTTP_LIMITS, onCall } = options;
-  const { name: ocp, login } = connection;
+  const { name: ocpName, login } = connection;
   const transport = options.transport ?? createTransport(connection, limits);
   const unwrap = createResponseParser(connection);
   const describeCall = createCallDescriber(connection);
-  const nowMs = () => monotonicClock.now().getTime();
+  const monotonicMs = () => monotonicClock.now().getTime();
+
   /** While a backoff lasts, every request fails with its error and nothing is sent. */
   let backoff: { readonly error: OcpError; readonly untilMs: number } | undefined;
 
+  /** Sends one request unless a backoff forbids it, and logs the call whatever its outcome. */
   async function send<T>(
     request: OcpHttpRequest,
     read: (response: RawResponse) => T,
     findRejection?: RejectionFinder<T>,
   ): Promise<T> {
-    if (backoff !== undefined && nowMs() < backoff.untilMs) throw backoff.error;
-    const startMs = nowMs();
+    if (backoff !== undefined && monotonicMs() < backoff.untilMs) throw backoff.error;
+
+    const startMs = monotonicMs();
     let response: RawResponse | undefined;
     let problem: CallProblem | undefined;
     try {
@@ -71,45 +84,52 @@ export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpO
       response = await transport.send(request, timeoutMs).catch((error: unknown) => {
         throw error instanceof OcpError ? error : wrapTransportError(connection, error);
       });
+
+      // Only OCP's own 429 shows that it did not process the request. A gateway's is an unexpected response.
       if (response.status === 429 && isOcpResponse(response.body)) throw startRateLimitBackoff();
+
       const result = read(response);
       problem = findRejection?.(result);
       return result;
     } catch (error) {
       if (!(error instanceof OcpError)) throw error;
+
+      // Repeating a wrong password would lock the account.
       if (login.kind === 'user' && error.failure.kind === 'login-rejected') {
-        backoff = { error, untilMs: nowMs() + LOGIN_BACKOFF_MS };
+        backoff = { error, untilMs: monotonicMs() + LOGIN_BACKOFF_MS };
       }
+
       const fields = error instanceof UnexpectedResponseError ? error.fields : undefined;
       problem = { reasons: [error.message], fields };
       throw error;
     } finally {
-      onCall?.(describeCall({ request, response, problem, ms: nowMs() - startMs }));
+      onCall?.(describeCall({ request, response, problem, ms: monotonicMs() - startMs }));
     }
   }
 
   function startRateLimitBackoff(): OcpError {
-    const message = `OCP ${ocp} is rate-limiting requests. Moveout will retry in ${RATE_LIMIT_BACKOFF_MS / 1_000} seconds.`;
+    const message = `OCP ${ocpName} is rate-limiting requests. Moveout will retry in ${RATE_LIMIT_BACKOFF_MS / 1_000} seconds.`;
     const error = new OcpError(
-      { message, ocp },
+      { message, ocp: ocpName },
       { outcome: 'not-sent', retryAfterMs: RATE_LIMIT_BACKOFF_MS },
     );
-    backoff = { error, untilMs: nowMs() + RATE_LIMIT_BACKOFF_MS };
+    backoff = { error, untilMs: monotonicMs() + RATE_LIMIT_BACKOFF_MS };
     return error;
   }
 
   function fetchData<T>(request: OcpHttpRequest, schema: z.ZodType<T>, findRejection?: RejectionFinder<T>) {
-    const read = (response: RawResponse) => parseData(ocp, request.path, schema, unwrap(request, response));
+    const read = (response: RawResponse) =>
+      parseData(ocpName, request.path, schema, unwrap(request, response));
     return send(request, read, findRejection);
   }
 
   const get = <T>(path: string, schema: z.ZodType<T>, query?: OcpHttpRequest['query']) =>
     fetchData({ method: 'GET', path, query }, schema);
+
   return {
     connection,
     limits,
     get,
-    /** Like `get`, but resolves to undefined if the resource does not exist. */
     find: <T>(path: string, schema: z.ZodType<T>) =>
       get(path, schema).catch((error: unknown): undefined => {
         if (requireRejection(error).kind !== 'not-found') throw error;

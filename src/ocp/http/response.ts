@@ -1,5 +1,10 @@
-/** Unwraps OCP's response envelope: returns its data, or throws the error it contains. */
+/**
+ * Unwraps OCP's response envelope: returns its data, or throws the error it contains. See "API call description":
+ * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/200.api-call-description.md
+ */
+import { uniq } from 'es-toolkit';
 import * as z from 'zod';
+import type { Failure } from '../../domain/failure/failure.ts';
 import { OcpError, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import { classifyError } from '../error-classifier.ts';
 import { describeRejection } from '../errors.ts';
@@ -40,46 +45,63 @@ export const INFO_PATH = '/api/v2/info';
  * That function throws {@link OcpError} if OCP reported an error or the response is not from OCP's API.
  * Secrets from the login and the request are masked in the error.
  */
-export function createResponseParser(connection: OcpConnection) {
-  const { name: ocp } = connection;
-  // Endpoints that have returned an envelope, with IDs replaced by `*`.
+export function createResponseParser(
+  connection: OcpConnection,
+): (request: OcpHttpRequest, response: RawResponse) => unknown {
+  // These are the endpoints that have returned an envelope, with IDs replaced by `*`.
   const knownEndpoints = new Set<string>();
-  return (request: OcpHttpRequest, { status, body }: RawResponse): unknown => {
+
+  return (request, response) => {
+    const { status, body } = response;
     const endpoint = `${request.method} ${request.path.replaceAll(/\d+/g, '*')}`;
     const json = tryParseJson(body);
     const { data: envelope } = envelopeSchema.safeParse(json);
-    if (envelope === undefined && request.path === INFO_PATH && status === 200 && json) return json;
-    if (envelope !== undefined) {
-      knownEndpoints.add(endpoint);
-      const worstStatus = Math.max(status, envelope.status);
-      if (worstStatus < 300 && envelope.successful) return envelope.data;
-      throw toOcpError(
-        { status: worstStatus, error: apiErrorSchema.parse(envelope.error) },
-        connection,
-        request,
-      );
+
+    if (envelope === undefined) {
+      if (request.path === INFO_PATH && status === 200 && json) return json;
+
+      // Once another endpoint has worked, the OCP's URL is right, so this endpoint may be what is missing.
+      const mayBeUnsupported = knownEndpoints.size > 0 && !knownEndpoints.has(endpoint);
+      throw createNonApiResponseError(connection.name, request, response, mayBeUnsupported);
     }
-    const isPage = isHtml(body);
-    const isUnknownEndpoint = knownEndpoints.size > 0 && !knownEndpoints.has(endpoint);
-    // OCP serves its console page for unknown paths. A gateway may also return a page after forwarding the
-    // request, so a POST may still have taken effect.
-    if (isPage && status === 200 && isUnknownEndpoint) {
-      const message = `OCP ${ocp} does not support ${request.method} ${request.path}.`;
-      throw new OcpError({ message, ocp }, { outcome: request.method !== 'GET' ? 'unknown' : 'rejected' });
-    }
-    const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
-    // A gateway's error page says nothing about the path.
-    const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
-    const message = `OCP ${ocp} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}${pathAdvice}.`;
-    throw new OcpError({ message, ocp }, { outcome: 'unknown' });
+    knownEndpoints.add(endpoint);
+
+    const worstStatus = Math.max(status, envelope.status);
+    if (worstStatus < 300 && envelope.successful) return envelope.data;
+
+    const error = apiErrorSchema.parse(envelope.error);
+    throw toOcpError({ status: worstStatus, error }, connection, request);
   };
 }
 
+/** Creates the error for a response without OCP's envelope, such as a page of its console or of a gateway. */
+function createNonApiResponseError(
+  ocpName: string,
+  { method, path }: OcpHttpRequest,
+  { status, body }: RawResponse,
+  mayBeUnsupported: boolean,
+): OcpError {
+  const isPage = isHtml(body);
+
+  // OCP serves its console page for unknown paths. A gateway may also return a page after forwarding the
+  // request, so a POST may still have taken effect.
+  if (isPage && status === 200 && mayBeUnsupported) {
+    const message = `OCP ${ocpName} does not support ${method} ${path}.`;
+    return new OcpError({ message, ocp: ocpName }, { outcome: method === 'GET' ? 'rejected' : 'unknown' });
+  }
+
+  const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
+  // A gateway's error page says nothing about the path.
+  const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
+  const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocpName, 'URL')}${pathAdvice}.`;
+  return new OcpError({ message, ocp: ocpName }, { outcome: 'unknown' });
+}
+
 /** Parses the data of a response. Throws {@link UnexpectedResponseError} if it does not match the schema. */
-export function parseData<T>(ocp: string, path: string, schema: z.ZodType<T>, data: unknown): T {
+export function parseData<T>(ocpName: string, path: string, schema: z.ZodType<T>, data: unknown): T {
   const parsed = schema.safeParse(data, { reportInput: true });
   if (parsed.success) return parsed.data;
-  throw new UnexpectedResponseError(ocp, path, [...new Set(parsed.error.issues.map(describeField))]);
+  throw new UnexpectedResponseError(ocpName, path, uniq(parsed.error.issues.map(describeField)));
 }
 
 /** Names a field and its received type, such as `data.contents[].id (string)`. */
@@ -117,6 +139,7 @@ export function extractSecrets(requestBody: unknown): readonly string[] {
   return secrets;
 }
 
+/** Converts the error in OCP's envelope: classifies it, masks its secrets, and decides whether it is a rejection. */
 function toOcpError(
   { error, status }: { readonly error: z.infer<typeof apiErrorSchema>; readonly status: number },
   connection: OcpConnection,
@@ -125,25 +148,24 @@ function toOcpError(
   const mask = createResponseMasker(connection, extractSecrets(request.body));
   const messages = [...error.subErrors, error].map(({ message }) => message);
   const classification = classifyError({ status, code: error.code, messages });
-  const code = mask(error.code);
-  const failure = {
-    ...describeRejection(connection, request, {
-      status,
-      kind: classification?.kind,
-      reasons: messages.map(mask),
-    }),
+  const rejection = { status, kind: classification?.kind, reasons: messages.map(mask) };
+  let failure: Failure = {
+    ...describeRejection(connection, request, rejection),
     ...classification,
     ocp: connection.name,
-    ...(/^[\w.-]{1,64}$/.test(code) && { code }),
   };
+
+  // The code is kept only if it looks like one, such as OBE11015.
+  const code = mask(error.code);
+  if (/^[\w.-]{1,64}$/.test(code)) failure = { ...failure, code };
+
+  if (status < 500) return new OcpError(failure, { outcome: 'rejected' });
+
   // After a 5xx, any reason shows that OCP did not execute a write. A read may just have hit a passing fault, which
   // says nothing about what it asked for, unless the code has a definite meaning.
-  const isReason = (text: string) => !['', '0'].includes(text);
-  const isConclusive =
-    request.method === 'GET'
-      ? classification?.certainty === 'definite'
-      : [error.code, ...messages].some(isReason);
-  return new OcpError(failure, { outcome: status >= 500 && !isConclusive ? 'unknown' : 'rejected' });
+  const hasReason = [error.code, ...messages].some((text) => text !== '' && text !== '0');
+  const isConclusive = request.method === 'GET' ? classification?.certainty === 'definite' : hasReason;
+  return new OcpError(failure, { outcome: isConclusive ? 'rejected' : 'unknown' });
 }
 
 /** Whether a body has OCP's envelope, and so came from OCP rather than from a gateway. */
@@ -172,7 +194,9 @@ function stripNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(stripNulls);
   if (typeof value !== 'object' || value === null) return value ?? undefined;
   const stripped: Record<string, unknown> = {};
-  for (const [key, field] of Object.entries(value)) if (field !== null) stripped[key] = stripNulls(field);
+  for (const [key, field] of Object.entries(value)) {
+    if (field !== null) stripped[key] = stripNulls(field);
+  }
   return stripped;
 }
 

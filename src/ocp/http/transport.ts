@@ -16,7 +16,16 @@ export interface RawResponse {
 }
 
 /** Carries requests to an OCP. The simulator provides an in-process implementation. */
-export type Transport = ReturnType<typeof createTransport>;
+export interface Transport {
+  /**
+   * Sends a request. Redirects are returned like any other response, not followed.
+   *
+   * @throws {@link RequestNotSentError} if the request failed before it was written to a connection.
+   * @throws if the complete response does not arrive within `timeoutMs`.
+   */
+  send(request: OcpHttpRequest, timeoutMs: number): Promise<RawResponse>;
+  close(): Promise<void>;
+}
 
 const CONNECT_TIMEOUT_MS = 5_000;
 
@@ -29,36 +38,33 @@ type TransportLimits = Readonly<Record<'maxResponseBytes' | 'readRetryDelayMs', 
 export function createTransport(
   connection: OcpConnection,
   { maxResponseBytes, readRetryDelayMs }: TransportLimits,
-) {
+): Transport {
   // OCP may close a keep-alive connection just as a request is sent, which leaves the outcome unknown. Each
   // write therefore uses a new connection.
-  const readDispatcher = createDispatcher(connection, 1, maxResponseBytes);
-  const writeDispatcher = createDispatcher(connection, 0, maxResponseBytes);
+  const readDispatcher = createDispatcher(connection, 'keep-alive', maxResponseBytes);
+  const writeDispatcher = createDispatcher(connection, 'single-use', maxResponseBytes);
+
   const retryOptions = { maxRetries: 2, minTimeout: readRetryDelayMs, throwOnError: false };
   const retryingReadDispatcher = readDispatcher.compose(
     interceptors.retry({ ...retryOptions, statusCodes: [502, 503, 504] }),
   );
 
   return {
-    /**
-     * Sends a request. Redirects are returned like any other response, not followed.
-     *
-     * @throws {@link RequestNotSentError} if the request failed before it was written to a connection.
-     * @throws if the complete response does not arrive within `timeoutMs`.
-     */
     async send(ocpRequest: OcpHttpRequest, timeoutMs: number): Promise<RawResponse> {
       const { method } = ocpRequest;
+
       // Every request to a real OCP passes through here, so this is where read-only mode is enforced.
       assertMethodAllowed(connection, method);
       const { url, body, headers } = buildRequest(connection, ocpRequest);
       const signal = AbortSignal.timeout(timeoutMs);
+
+      // A failed request is safe to repeat only if it was never written to a connection, so that moment is noted.
       let isConnected = false;
-      const dispatcher = withRequestStartHook(
-        method === 'GET' ? retryingReadDispatcher : writeDispatcher,
-        () => {
-          isConnected = true;
-        },
-      );
+      const pool = method === 'GET' ? retryingReadDispatcher : writeDispatcher;
+      const dispatcher = withRequestStartHook(pool, () => {
+        isConnected = true;
+      });
+
       try {
         const pendingResponse = request(url, { dispatcher, method, headers, body, signal });
         // undici ignores the signal until it is connected, which a proxy can delay, so pTimeout also watches
@@ -69,19 +75,29 @@ export function createTransport(
         throw isConnected ? cause : new RequestNotSentError('The request was not sent to OCP.', { cause });
       }
     },
-    close: async () => void (await Promise.all([readDispatcher.destroy(), writeDispatcher.destroy()])),
+
+    async close() {
+      await Promise.all([readDispatcher.destroy(), writeDispatcher.destroy()]);
+    },
   };
 }
 
-/** @throws {@link RequestNotBuiltError}, for example in FIPS mode, which lacks the MD5 that OCP's signature needs. */
+/**
+ * Builds the URL, the JSON body and the authenticated headers of a request.
+ *
+ * @throws {@link RequestNotBuiltError}, for example in FIPS mode, which lacks the MD5 that OCP's signature needs.
+ */
 function buildRequest(connection: OcpConnection, { method, path, query = {}, body: data }: OcpHttpRequest) {
   const { url: baseUrl } = connection;
   const prefix = baseUrl.pathname.replace(/\/+$/, '');
+
   try {
-    const search = toCanonicalQuery(query);
+    const canonicalQuery = toCanonicalQuery(query);
+    const search = canonicalQuery === '' ? '' : `?${canonicalQuery}`;
     // The URL is concatenated rather than resolved, because a path starting with `//` would resolve to
     // another host.
-    const url = new URL(`${baseUrl.origin}${prefix}${path}${search === '' ? '' : `?${search}`}`);
+    const url = new URL(`${baseUrl.origin}${prefix}${path}${search}`);
+
     const body = data === undefined ? null : Buffer.from(JSON.stringify(data));
     const headers = buildRequestHeaders(connection, {
       method,
@@ -94,19 +110,22 @@ function buildRequest(connection: OcpConnection, { method, path, query = {}, bod
   }
 }
 
-/** Creates a connection pool. With `pipelining` 0, each connection is closed after one request. */
+/** Creates a connection pool, which goes through the OCP's proxy if it has one. */
 function createDispatcher(
   { ca, proxy }: OcpConnection,
-  pipelining: 0 | 1,
+  connectionUse: 'keep-alive' | 'single-use',
   maxResponseSize: number,
 ): Dispatcher {
-  const connect = {
-    timeout: CONNECT_TIMEOUT_MS,
-    ...(ca === undefined ? {} : { ca: [...rootCertificates, ca] }),
-  };
+  // A list of certificates replaces the default ones, so those are added again.
+  const connect: { timeout: number; ca?: string[] } = { timeout: CONNECT_TIMEOUT_MS };
+  if (ca !== undefined) connect.ca = [...rootCertificates, ca];
+
+  // With a `pipelining` of 0, undici closes each connection after one request.
+  const pipelining = connectionUse === 'keep-alive' ? 1 : 0;
   // undici's own timeouts are disabled, because each request has an abort signal.
   const commonOptions = { pipelining, maxResponseSize, headersTimeout: 0, bodyTimeout: 0 };
   if (proxy === undefined) return new Agent({ connect, ...commonOptions });
+
   const tls = { requestTls: connect, proxyTls: connect };
   return new ProxyAgent({ ...commonOptions, ...tls, uri: proxy.href, proxyTunnel: true });
 }
