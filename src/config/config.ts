@@ -2,9 +2,12 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import * as z from 'zod';
+import type { Allowlist } from '../domain/actions/permissions.ts';
+import type { Calendar } from '../domain/schedule/calendar.ts';
 import { formatSystemError } from '../lib/errors.ts';
 import { describeLeftoverQuotes } from '../lib/text.ts';
-import { LOG_LEVELS } from '../observability/logger.ts';
+import { LOG_LEVELS, type LogLevel } from '../observability/logger.ts';
+import type { OcpConnection } from '../ocp/http/connection.ts';
 import { tryParseJson } from '../ocp/http/response.ts';
 import {
   createConfigError,
@@ -24,7 +27,62 @@ import { EXAMPLE_OCP_NAMES, listOcpSettingNames, loadOcpConfigs, toConsoleUrl } 
 import { findApprovalIssues, policyEnvSchema, toCalendar } from './policy-config.ts';
 import { findUnknownSettings } from './unknown-settings.ts';
 
-export type Config = ReturnType<typeof loadConfig>;
+/** Moveout's validated settings. docs/configuration.md describes the variables that they come from. */
+export interface Config {
+  /** The time zone, the off-peak hours and the freezes. */
+  readonly calendar: Calendar;
+  /** The ID of the Slack channel for requests. It may be undefined only with the Slack simulator. */
+  readonly channel: string | undefined;
+  /** How many approvals a request needs. */
+  readonly approvals: number;
+  readonly approvalTtlMs: number;
+  /** Undefined if no list restricts who may request. */
+  readonly requesters: Allowlist | undefined;
+  /** Undefined if no list restricts who may approve. */
+  readonly approvers: Allowlist | undefined;
+  /** The IDs of Slack users and user groups. */
+  readonly admins: readonly string[];
+  /** Signs records, and encrypts secrets instead of the bot token. Undefined without MOVEOUT_KEY_FILE. */
+  readonly key: string | undefined;
+  /** Where the requests are stored: a directory or a database URL. */
+  readonly data: string;
+  /** The path of a JSON file with the simulated OCPs' clusters. Undefined selects the example clusters. */
+  readonly inventory: string | undefined;
+  /** How long each subtask takes in a simulated OCP. */
+  readonly subtaskDurationMs: number;
+  /** The port of the Slack simulator. */
+  readonly localPort: number;
+  readonly logLevel: LogLevel;
+  /** Whether to print only warnings and errors, as plain text, so that the simulator's URL stays in view. */
+  readonly hasPlainLog: boolean;
+  /** Undefined if health checks and metrics are not served. */
+  readonly metricsPort: number | undefined;
+  readonly metricsHost: string;
+  /** Whether Moveout only reads the OCPs, and migrates copies of their clusters. */
+  readonly isPractice: boolean;
+  /** The configured OCPs. If this is empty, two simulators are used. */
+  readonly ocps: readonly OcpConnection[];
+  /** The consoles' URLs by OCP name. Practice mode has none, because nothing simulated may link to a real console. */
+  readonly consoles: Readonly<Record<string, string>>;
+  /** The path of a program that supplies cluster passwords. Practice mode has none. */
+  readonly passwordCommand: string | undefined;
+  /** The values that must be masked in all output. */
+  readonly secrets: readonly string[];
+  /** Undefined if the Slack simulator is used. */
+  readonly slack: SlackSettings | undefined;
+  /** A sentence for each storage, OCP or monitoring setting that has no effect. */
+  readonly warnings: readonly string[];
+}
+
+/** How Moveout connects to a Slack workspace. */
+interface SlackSettings {
+  readonly botToken: string;
+  readonly appToken: string;
+  /** Undefined selects Slack's own Web API. */
+  readonly apiUrl: string | undefined;
+  /** An HTTP proxy, and the hosts that bypass it, in NO_PROXY format. */
+  readonly proxy: { readonly url: string; readonly except: string | undefined } | undefined;
+}
 
 const INVALID_API_URL =
   'must be a URL such as https://slack.example.com/api/. Plain http is allowed only for localhost';
@@ -118,8 +176,10 @@ export const SETTING_NAMES: readonly string[] = Object.keys(envSchema.shape);
  *
  * @throws {ConfigError} With a list of every invalid setting.
  */
-export function loadConfig(env: Environment = process.env) {
+export function loadConfig(env: Environment = process.env): Config {
   const variables = normalizeEnv(env);
+
+  // The proxy variables are also accepted in lower case.
   const proxyName = 'HTTPS_PROXY' in variables ? 'HTTPS_PROXY' : 'https_proxy';
   const input = {
     ...variables,
@@ -127,6 +187,8 @@ export function loadConfig(env: Environment = process.env) {
     HTTPS_PROXY: 'SLACK_BOT_TOKEN' in variables ? variables[proxyName] : undefined,
     NO_PROXY: variables.NO_PROXY ?? variables.no_proxy,
   };
+
+  // All issues are collected before any is reported, so that the user can fix them at once.
   const { data: settings, error } = envSchema.safeParse(input);
   const { names: ocpNames, ocps, issues: ocpIssues } = loadOcpConfigs(variables);
   const issues = [
@@ -139,8 +201,24 @@ export function loadConfig(env: Environment = process.env) {
     ...findPasswordCommandIssues(variables),
   ];
   if (settings === undefined || issues.length > 0) throw createConfigError('Moveout', issues, variables);
+
+  return buildConfig(settings, ocps, variables);
+}
+
+/** Combines the validated settings into the configuration. `variables` are the raw ones, without defaults. */
+function buildConfig(
+  settings: z.infer<typeof envSchema>,
+  ocps: readonly OcpConnection[],
+  variables: Record<string, string>,
+): Config {
   const isPractice = settings.MOVEOUT_PRACTICE === 'yes';
-  const { MOVEOUT_KEY_FILE: key, MOVEOUT_DATA_DIR: dataDirectory } = settings;
+  const ocpNames = ocps.map(({ name }) => name);
+  const consoles = Object.fromEntries(ocps.map((ocp) => [ocp.name, toConsoleUrl(ocp.consoleUrl ?? ocp.url)]));
+
+  const key = settings.MOVEOUT_KEY_FILE;
+  const secrets = listEnvSecrets(variables);
+  if (key !== undefined) secrets.push(key);
+
   return {
     calendar: toCalendar(settings),
     channel: settings.MOVEOUT_CHANNEL,
@@ -149,37 +227,35 @@ export function loadConfig(env: Environment = process.env) {
     requesters: settings.MOVEOUT_REQUESTERS,
     approvers: settings.MOVEOUT_APPROVERS,
     admins: settings.MOVEOUT_ADMINS ?? [],
-    /** Signs records, and encrypts secrets instead of the bot token. Undefined without MOVEOUT_KEY_FILE. */
     key,
-    /** A directory or a database URL. Example data gets its own directory, so it never mixes with real data. */
-    data:
-      settings.OCP_NAMES === EXAMPLE_OCP_NAMES
-        ? join(dataDirectory, EXAMPLE_OCP_NAMES)
-        : (settings.MOVEOUT_DATABASE_URL ?? dataDirectory),
+    data: getStorageLocation(settings),
     inventory: settings.MOVEOUT_INVENTORY,
     subtaskDurationMs: settings.MOVEOUT_OCP_PACE_MS,
     localPort: settings.MOVEOUT_LOCAL_PORT,
     logLevel: settings.LOG_LEVEL,
-    /** Whether to print only warnings and errors, as plain text, so that the simulator's URL stays in view. */
     hasPlainLog: !('SLACK_BOT_TOKEN' in variables || 'LOG_LEVEL' in variables),
     metricsPort: settings.MOVEOUT_METRICS_PORT,
     metricsHost: settings.MOVEOUT_METRICS_HOST,
     isPractice,
-    /** The configured OCPs. If this is empty, two simulators are used. */
     ocps: ocps.map((ocp) => ({ ...ocp, isReadOnly: isPractice })),
-    /** By OCP name. Practice mode has none, because nothing simulated may link to a real console. */
-    consoles: Object.fromEntries(
-      isPractice ? [] : ocps.map((ocp) => [ocp.name, toConsoleUrl(ocp.consoleUrl ?? ocp.url)]),
-    ),
+    consoles: isPractice ? {} : consoles,
     passwordCommand: isPractice ? undefined : settings.MOVEOUT_PASSWORD_COMMAND,
-    secrets: [...listEnvSecrets(variables), ...(key === undefined ? [] : [key])],
+    secrets,
     slack: toSlackConfig(settings),
-    /** A sentence for each storage, OCP or monitoring setting that has no effect. */
     warnings: findIgnoredSettings(variables, ocpNames),
   };
 }
 
-/** A password may really have quotes, so they are mentioned only once OCP rejects it. */
+function getStorageLocation(settings: z.infer<typeof envSchema>): string {
+  // Example data gets its own directory, so that it never mixes with real data.
+  if (settings.OCP_NAMES === EXAMPLE_OCP_NAMES) return join(settings.MOVEOUT_DATA_DIR, EXAMPLE_OCP_NAMES);
+  return settings.MOVEOUT_DATABASE_URL ?? settings.MOVEOUT_DATA_DIR;
+}
+
+/**
+ * Returns an issue for each value that still has its quotes, as after `docker run --env-file`. A password may really
+ * have quotes, so those are mentioned only once OCP rejects it.
+ */
 function findQuotedSettings(env: Environment, ocpNames: readonly string[]): string[] {
   return [...SETTING_NAMES, ...ocpNames.flatMap(listOcpSettingNames)]
     .filter((name) => !name.endsWith('_PASSWORD'))
@@ -187,7 +263,7 @@ function findQuotedSettings(env: Environment, ocpNames: readonly string[]): stri
 }
 
 /** Returns the Slack connection settings, or undefined if the simulator is to be used. */
-function toSlackConfig(settings: z.infer<typeof envSchema>) {
+function toSlackConfig(settings: z.infer<typeof envSchema>): SlackSettings | undefined {
   const { SLACK_BOT_TOKEN: botToken, SLACK_APP_TOKEN: appToken, HTTPS_PROXY: url } = settings;
   if (botToken === undefined || appToken === undefined) return undefined;
   return {
@@ -211,20 +287,22 @@ const MISSING_CHANNEL =
 const MISSING_TOKENS_IN_PRODUCTION =
   'SLACK_BOT_TOKEN and SLACK_APP_TOKEN are not set. Set both, or remove NODE_ENV=production to use the Slack simulator.';
 
-/** Checks the rules that involve several settings. */
+/** Returns an issue for each setting that the chosen mode lacks: a real workspace, practice mode or the demo. */
 function findModeIssues(variables: Record<string, string>, hasOcps: boolean): string[] {
   const hasBotToken = 'SLACK_BOT_TOKEN' in variables;
   const hasAppToken = 'SLACK_APP_TOKEN' in variables;
   if (hasBotToken !== hasAppToken) return [hasBotToken ? MISSING_APP_TOKEN : MISSING_BOT_TOKEN];
-  const usesSimulator = !hasBotToken;
+
+  const usesSlackSimulator = !hasBotToken;
   const isPractice = 'MOVEOUT_PRACTICE' in variables;
-  const rules: readonly (readonly [issue: string, isViolated: boolean])[] = [
-    [MISSING_TOKENS_IN_PRODUCTION, usesSimulator && variables.NODE_ENV === 'production'],
-    [MISSING_OCP_NAMES, !('OCP_NAMES' in variables) && (isPractice || !usesSimulator)],
-    [MISSING_CHANNEL, !('MOVEOUT_CHANNEL' in variables) && !usesSimulator],
-    [MISSING_PRACTICE_FLAG, hasOcps && usesSimulator && !isPractice],
-  ];
-  return rules.flatMap(([issue, isViolated]) => (isViolated ? [issue] : []));
+  const isDemo = usesSlackSimulator && !isPractice;
+
+  const issues: string[] = [];
+  if (usesSlackSimulator && variables.NODE_ENV === 'production') issues.push(MISSING_TOKENS_IN_PRODUCTION);
+  if (!isDemo && !('OCP_NAMES' in variables)) issues.push(MISSING_OCP_NAMES);
+  if (!usesSlackSimulator && !('MOVEOUT_CHANNEL' in variables)) issues.push(MISSING_CHANNEL);
+  if (isDemo && hasOcps) issues.push(MISSING_PRACTICE_FLAG);
+  return issues;
 }
 
 /** Checks that the password command can be run, so that a mistake does not surface during a migration. */
@@ -232,6 +310,7 @@ function findPasswordCommandIssues(variables: Record<string, string>): string[] 
   const program = variables.MOVEOUT_PASSWORD_COMMAND;
   // Practice mode never runs the command, and the schema reports a relative path.
   if ('MOVEOUT_PRACTICE' in variables || program === undefined || !isAbsolute(program)) return [];
+
   try {
     accessSync(program, constants.X_OK);
     if (statSync(program).isFile()) return [];

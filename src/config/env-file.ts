@@ -20,6 +20,12 @@ interface Assignment {
   readonly lineNumber: number;
 }
 
+/** What one line of the file holds. A comment counts as blank. */
+type EnvFileLine =
+  | { readonly kind: 'blank' }
+  | { readonly kind: 'assignment'; readonly name: string; readonly value: string }
+  | { readonly kind: 'invalid'; readonly problem: string };
+
 const ASSIGNMENT_PATTERN = /^\s*([A-Za-z_]\w*)=[ \t]*(.*?)[ \t]*$/;
 const UNQUOTED_PATTERN = /^(?!\s*['"`])[^#$\\]*$/;
 /** Docker Compose takes a backslash before the closing quote for an escape. */
@@ -50,13 +56,17 @@ export function loadEnvFile(file: string): string[] {
   const warnings: string[] = [];
   for (const { name, value } of parseEnvFile(file, readEnvFile(file))) {
     const existing = process.env[name];
-    if (existing !== undefined) {
-      if (existing !== value && value !== '') {
-        warnings.push(`${name} in ${file} is ignored, because it is already set in the environment.`);
-      }
-    } else if (!NODE_STARTUP_VARIABLES.includes(name)) {
+    if (existing === undefined && !NODE_STARTUP_VARIABLES.includes(name)) {
       process.env[name] = value;
-    } else if (value !== '') {
+      continue;
+    }
+
+    // The assignment has no effect. That is worth a warning only if it would have changed something.
+    if (value === '' || value === existing) continue;
+
+    if (existing !== undefined) {
+      warnings.push(`${name} in ${file} is ignored, because it is already set in the environment.`);
+    } else {
       warnings.push(
         `${name} in ${file} has no effect, because Node.js reads it before the file is loaded. Set it in the environment instead, as in: ${name}=... moveout --env ${file}`,
       );
@@ -70,7 +80,9 @@ function readEnvFile(file: string): string {
     return readFileSync(file, 'utf8');
   } catch (error) {
     // Docker's option of the same name takes NAME=value, so the argument may be a secret.
-    if (/=|:\/\//.test(file) || createMasker([])(file) !== file) {
+    const looksLikeSetting = /=|:\/\//.test(file);
+    const looksLikeToken = createMasker([])(file) !== file;
+    if (looksLikeSetting || looksLikeToken) {
       throw new ConfigError(
         '--env takes the path of a file, not a setting. Put NAME=value lines in that file.',
       );
@@ -90,40 +102,57 @@ function readEnvFile(file: string): string {
  */
 export function parseEnvFile(file: string, text: string): Assignment[] {
   if (text.includes('\0')) throw new ConfigError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
+
   const assignments: Assignment[] = [];
   const problems: string[] = [];
   for (const [index, line] of text.split(/\r?\n/).entries()) {
-    const result = parseLine(line, assignments);
-    if (result === undefined) continue;
-    if ('problem' in result) problems.push(`- Line ${index + 1}: ${result.problem}`);
-    else assignments.push({ ...result, lineNumber: index + 1 });
+    const lineNumber = index + 1;
+    const parsed = parseLine(line, assignments);
+    if (parsed.kind === 'invalid') problems.push(`- Line ${lineNumber}: ${parsed.problem}`);
+    if (parsed.kind === 'assignment') {
+      assignments.push({ name: parsed.name, value: parsed.value, lineNumber });
+    }
   }
+
   if (problems.length > 0) throw new ConfigError([`Cannot load ${file}:`, ...problems].join('\n'));
   return assignments;
 }
 
-/** Returns undefined for a blank line or a comment. */
-function parseLine(
-  line: string,
-  earlier: readonly Assignment[],
-): Omit<Assignment, 'lineNumber'> | { problem: string } | undefined {
-  const [, problem] = LINE_PROBLEMS.find(([pattern]) => pattern.test(line)) ?? [];
-  if (problem !== undefined) return { problem };
-  if (/^\s*(#|$)/.test(line)) return undefined;
+/** Parses one line. `earlier` holds the assignments above it, because a name may be set only once. */
+function parseLine(line: string, earlier: readonly Assignment[]): EnvFileLine {
+  // These problems affect comments too, so they are checked first.
+  for (const [pattern, problem] of LINE_PROBLEMS) {
+    if (pattern.test(line)) return { kind: 'invalid', problem };
+  }
+  if (/^\s*(#|$)/.test(line)) return { kind: 'blank' };
+
   const [, name, text = ''] = ASSIGNMENT_PATTERN.exec(line) ?? [];
-  if (name === undefined) return { problem: 'Expected NAME=value, without "export" or a space before =.' };
+  if (name === undefined) {
+    return { kind: 'invalid', problem: 'Expected NAME=value, without "export" or a space before =.' };
+  }
+
   const first = earlier.find((assignment) => assignment.name === name);
   if (first !== undefined) {
     return {
+      kind: 'invalid',
       problem: `${name} is already set on line ${first.lineNumber}. Remove one of the lines, or merge them if the value is a list.`,
     };
   }
-  if (UNQUOTED_PATTERN.test(text)) return { name, value: text };
-  if (SINGLE_QUOTED_PATTERN.test(text)) return { name, value: text.slice(1, -1) };
-  if (DOUBLE_QUOTED_PATTERN.test(text)) return { name, value: text.slice(1, -1).replaceAll(/\\(.)/g, '$1') };
+
+  const value = unquoteValue(text);
+  if (value !== undefined) return { kind: 'assignment', name, value };
   return {
+    kind: 'invalid',
     problem: `systemd and Docker may misread the value of ${name}. Move any comment to its own line, and put the value in single quotes. If it contains ' or ends with \\, use double quotes, and write \\ before each $, " and \\.`,
   };
+}
+
+/** Removes a value's quotes and escapes. Returns undefined if systemd and Docker may read it differently. */
+function unquoteValue(text: string): string | undefined {
+  if (UNQUOTED_PATTERN.test(text)) return text;
+  if (SINGLE_QUOTED_PATTERN.test(text)) return text.slice(1, -1);
+  if (DOUBLE_QUOTED_PATTERN.test(text)) return text.slice(1, -1).replaceAll(/\\(.)/g, '$1');
+  return undefined;
 }
 
 /** Formats a line for such a file, with quotes if the value needs them. */

@@ -17,7 +17,7 @@ export class ConfigError extends Error {
  *
  * @param issues Whole sentences, each of which names a setting and says how to fix it.
  */
-export function createConfigError(program: string, issues: readonly string[], env: Environment) {
+export function createConfigError(program: string, issues: readonly string[], env: Environment): ConfigError {
   const lines = issues.map((issue) => `- ${issue}`);
   const text = [`${program} cannot start until these settings are fixed:`, ...lines].join('\n');
   // A message may quote part of a value, and a token may have been put into the wrong variable.
@@ -28,21 +28,25 @@ export function createConfigError(program: string, issues: readonly string[], en
 export function listEnvSecrets(env: Environment): string[] {
   return Object.entries(env).flatMap(([name, value = '']) => {
     if (/^(SLACK|OCP)_.*(TOKEN|SECRET|PASSWORD)$/.test(name)) return [value];
+
     const password = tryParseUrl(value)?.password ?? '';
     if (password !== '') return [password, decodeURIComponent(password)];
+
     // Other programs accept a proxy that is not a valid URL, such as user:password@host.
-    return /_PROXY$/i.test(name) ? (/:(.+)@/.exec(value.replace(/^\w+:\/\//, ''))?.[1] ?? []) : [];
+    if (!/_PROXY$/i.test(name)) return [];
+    const withoutScheme = value.replace(/^\w+:\/\//, '');
+    const proxyPassword = /:(.+)@/.exec(withoutScheme)?.[1];
+    return proxyPassword === undefined ? [] : [proxyPassword];
   });
 }
 
 /** Returns the environment for child processes. It omits Moveout's settings, and every URL with a password. */
 export function getChildProcessEnv(): Environment {
-  return Object.fromEntries(
-    Object.entries(process.env).filter(
-      ([name, value]) =>
-        !/^(SLACK|OCP|MOVEOUT)_/i.test(name) && listEnvSecrets({ [name]: value }).length === 0,
-    ),
-  );
+  const safeEntries = Object.entries(process.env).filter(([name, value]) => {
+    const isMoveoutSetting = /^(SLACK|OCP|MOVEOUT)_/i.test(name);
+    return !isMoveoutSetting && listEnvSecrets({ [name]: value }).length === 0;
+  });
+  return Object.fromEntries(safeEntries);
 }
 
 /** Whether Kubernetes injected the variable for a Service, which may be named `moveout` or `ocp-hz`. */
@@ -75,6 +79,7 @@ export const fileContentSchema = z.string().transform((file, context) => {
 export function tryParseUrl(text: string): URL | undefined {
   try {
     const url = new URL(text);
+    // This throws if the credentials have an invalid escape, such as a lone %.
     decodeURIComponent(`${url.username}${url.password}`);
     return url;
   } catch {
@@ -107,7 +112,7 @@ export function formatConfigIssues(
 }
 
 /** Creates a schema that parses a decimal integer from `min` to `max`, inclusive. */
-export function createIntegerSchema(min: number, max: number) {
+export function createIntegerSchema(min: number, max: number): z.ZodType<number, string> {
   const message = `must be a whole number from ${min} to ${max}`;
   return createPatternSchema(/^\d{1,9}$/, message)
     .transform(Number)
@@ -115,7 +120,7 @@ export function createIntegerSchema(min: number, max: number) {
 }
 
 /** Creates a schema for strings that match `pattern`. `message` is a clause that follows the setting's name. */
-export function createPatternSchema(pattern: RegExp, message: string) {
+export function createPatternSchema(pattern: RegExp, message: string): z.ZodString {
   return z.string().regex(pattern, message);
 }
 

@@ -17,8 +17,8 @@ export function findIgnoredSettings(
     ([name, reason]) => `${name} is ignored, because ${reason}.`,
   );
   const ocpWarnings = findUnlistedOcps(env, ocpNames).map(
-    (ocp) =>
-      `The ${getOcpSettingName(ocp, '*')} settings are ignored, because OCP_NAMES does not list ${ocp}. Add it there, or remove them.`,
+    (ocpName) =>
+      `The ${getOcpSettingName(ocpName, '*')} settings are ignored, because OCP_NAMES does not list ${ocpName}. Add it there, or remove them.`,
   );
   const warnings = [...storageWarnings, ...ocpWarnings];
 
@@ -32,18 +32,22 @@ function containsData(directory: string | undefined): boolean {
   return directory !== undefined && existsSync(join(directory, VERSION_FILE));
 }
 
+/** Lists the storage settings that the chosen mode does not use. Each reason is a clause that follows "because". */
 function listIgnoredStorage(env: Readonly<Record<string, string>>): [name: string, reason: string][] {
   if ('MOVEOUT_PRACTICE' in env || !('SLACK_BOT_TOKEN' in env)) {
     return ['MOVEOUT_DATA_DIR', 'MOVEOUT_DATABASE_URL']
       .filter((name) => name in env)
       .map((name) => [name, 'the demo and practice mode delete their data when Moveout stops']);
   }
+
+  // Otherwise a setting is ignored only if a database competes with the directory.
   if (!('MOVEOUT_DATABASE_URL' in env)) return [];
   if (env.OCP_NAMES === EXAMPLE_OCP_NAMES) {
     return [
       ['MOVEOUT_DATABASE_URL', 'OCP_NAMES=example keeps its data in a subdirectory of MOVEOUT_DATA_DIR'],
     ];
   }
+
   // The files in docs/deploy always set the directory, so it is worth a warning only if data was left in it.
   if (!containsData(env.MOVEOUT_DATA_DIR)) return [];
   return [

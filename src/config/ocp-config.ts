@@ -1,3 +1,5 @@
+/** Loads the settings of each OCP that OCP_NAMES lists, such as OCP_HZ_URL. */
+import { uniq } from 'es-toolkit';
 import * as z from 'zod';
 import { formatLoginSettings } from '../ocp/errors.ts';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
@@ -59,14 +61,17 @@ export function loadOcpConfigs(env: EnvVariables): LoadedOcpConfigs {
   if (env.OCP_NAMES === undefined || env.OCP_NAMES === EXAMPLE_OCP_NAMES) {
     return { names: [], ocps: [], issues: [] };
   }
+
   const names = env.OCP_NAMES.split(/[\s,]+/).filter((name) => name !== '');
   const areNamesValid = names.length > 0 && names.every((name) => OCP_NAME_PATTERN.test(name));
-  if (!areNamesValid || new Set(names).size < names.length) {
+  if (!areNamesValid || uniq(names).length < names.length) {
     return { names: [], ocps: [], issues: [INVALID_OCP_NAMES] };
   }
+
   const results = names.map((name) => loadOcpConfig(name, env));
   const ocps = results.flatMap((result) => result.ocps);
-  return { names, ocps, issues: [...results.flatMap(({ issues }) => issues), ...findDuplicateUrls(ocps)] };
+  const issues = results.flatMap((result) => result.issues);
+  return { names, ocps, issues: [...issues, ...findDuplicateUrls(ocps)] };
 }
 
 /** Reports each OCP that repeats an earlier one's URL, because a cluster would be migrated to its own OCP. */
@@ -86,24 +91,31 @@ export function toConsoleUrl(address: URL | string): string {
   return `${origin}${pathname.replace(/\/+$/, '')}`;
 }
 
-export function listOcpSettingNames(ocp: string): string[] {
-  return OCP_SETTING_SUFFIXES.map((suffix) => getOcpSettingName(ocp, suffix));
+/** Lists every setting that an OCP can have, such as `OCP_HZ_URL` for `hz`. */
+export function listOcpSettingNames(ocpName: string): string[] {
+  return OCP_SETTING_SUFFIXES.map((suffix) => getOcpSettingName(ocpName, suffix));
 }
 
 /** Finds OCPs that have settings but are not in `names`. A URL alone may belong to another program. */
 export function findUnlistedOcps(env: EnvVariables, names: readonly string[]): string[] {
-  return Object.keys(env)
-    .flatMap((name) => /^OCP_([A-Z0-9_]+)_URL$/.exec(name)?.[1]?.toLowerCase().replaceAll('_', '-') ?? [])
-    .filter((ocp) => !names.includes(ocp))
-    .filter((ocp) => listOcpSettingNames(ocp).filter((name) => name in env).length > 1);
+  const namesWithUrl = Object.keys(env).flatMap((variable) => {
+    const upperCaseName = /^OCP_([A-Z0-9_]+)_URL$/.exec(variable)?.[1];
+    return upperCaseName === undefined ? [] : upperCaseName.toLowerCase().replaceAll('_', '-');
+  });
+  const countSettings = (ocpName: string) =>
+    listOcpSettingNames(ocpName).filter((setting) => setting in env).length;
+
+  return namesWithUrl.filter((ocpName) => !names.includes(ocpName) && countSettings(ocpName) > 1);
 }
 
+/** Loads the settings of one OCP. `ocps` holds its connection, or is empty if a setting is invalid. */
 function loadOcpConfig(name: string, env: EnvVariables): Omit<LoadedOcpConfigs, 'names'> {
   const ocpEnv = Object.fromEntries(
     OCP_SETTING_SUFFIXES.map((suffix) => [suffix, env[getOcpSettingName(name, suffix)]]),
   );
   const { data, error } = ocpEnvSchema.safeParse(ocpEnv);
   const login = parseLogin(ocpEnv);
+
   const issues = formatConfigIssues(error, (suffix) => getOcpSettingName(name, suffix));
   if (login === undefined) {
     issues.push(
@@ -111,12 +123,20 @@ function loadOcpConfig(name: string, env: EnvVariables): Omit<LoadedOcpConfigs, 
     );
   }
   if (data === undefined || login === undefined) return { ocps: [], issues };
-  const { URL: url, CONSOLE_URL: consoleUrl, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
-  const proxy = PROXY === undefined ? undefined : new URL(PROXY);
-  const credentialExport = path === 'console' ? path : { path };
-  return { ocps: [{ name, url: new URL(url), consoleUrl, login, ca, proxy, credentialExport }], issues };
+
+  const connection: OcpConnection = {
+    name,
+    url: new URL(data.URL),
+    consoleUrl: data.CONSOLE_URL,
+    login,
+    ca: data.CA_FILE,
+    proxy: data.PROXY === undefined ? undefined : new URL(data.PROXY),
+    credentialExport: data.CREDENTIAL_EXPORT === 'console' ? 'console' : { path: data.CREDENTIAL_EXPORT },
+  };
+  return { ocps: [connection], issues };
 }
 
+/** Returns undefined unless one kind of login is complete and the other is absent. */
 function parseLogin(
   ocpEnv: Readonly<Record<string, string | undefined>>,
 ): OcpConnection['login'] | undefined {
@@ -128,11 +148,14 @@ function parseLogin(
 
 function isOcpUrl(text: string): boolean {
   const { username, password, search, hash } = tryParseUrl(text) ?? {};
-  return isHttpUrl(text) && `${username}${password}${search}${hash}` === '';
+  return isHttpUrl(text) && [username, password, search, hash].every((part) => part === '');
 }
 
 function isCredentialExportSetting(text: string): boolean {
-  const withoutPlaceholders = text.replace(/\{(?:clusterId|clusterName|obClusterId)\}/g, '');
+  if (text === 'console') return true;
+
   // The path must identify a cluster, or the call might export the passwords of all clusters.
-  return text === 'console' || (withoutPlaceholders !== text && /^\/[^\s#{}]*$/.test(withoutPlaceholders));
+  const withoutPlaceholders = text.replace(/\{(?:clusterId|clusterName|obClusterId)\}/g, '');
+  const hasPlaceholder = withoutPlaceholders !== text;
+  return hasPlaceholder && /^\/[^\s#{}]*$/.test(withoutPlaceholders);
 }

@@ -1,4 +1,5 @@
 /** The settings that control who may request and approve migrations, and when they may run. */
+import { uniq } from 'es-toolkit';
 import * as z from 'zod';
 import { splitUsersAndGroups } from '../domain/actions/permissions.ts';
 import { type Calendar, isValidTimezone, parseFreeze, parseOffPeak } from '../domain/schedule/calendar.ts';
@@ -13,13 +14,14 @@ const MS_PER_UNIT: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 
 
 const durationSchema = createPatternSchema(/^\d{1,8}[smhd]$/, INVALID_DURATION)
   .transform((text) => Number(text.slice(0, -1)) * (MS_PER_UNIT[text.slice(-1)] ?? 0))
-  .refine((ms) => ms >= 10_000 && ms <= 2_592_000_000, INVALID_DURATION);
+  .refine((ms) => ms >= 10_000 && ms <= 30 * 86_400_000, INVALID_DURATION);
 
 const idListSchema = createPatternSchema(/^([UWS][A-Z0-9]+([\s,]+|$))+$/, INVALID_ALLOWLIST).transform(
-  (text) => [...new Set(text.match(/\w+/g))],
+  (text) => uniq(text.match(/\w+/g) ?? []),
 );
 const allowlistSchema = idListSchema.transform(splitUsersAndGroups);
 
+/** Creates a schema from a function that describes what is wrong with a value, or returns undefined if it is valid. */
 function createValidatedSchema(findProblem: (text: string) => string | undefined) {
   const error = ({ input }: { readonly input: unknown }) => `is invalid: ${findProblem(String(input))}`;
   return z.string().refine((text) => findProblem(text) === undefined, { error });
@@ -59,6 +61,8 @@ export const policyEnvSchema = z.object({
 export function findApprovalIssues(env: Environment): string[] {
   const { data } = policyEnvSchema.pick({ MOVEOUT_APPROVALS: true, MOVEOUT_APPROVERS: true }).safeParse(env);
   if (data?.MOVEOUT_APPROVERS === undefined) return [];
+
+  // The size of a user group is unknown here, so any group may be large enough.
   const { users, groups } = data.MOVEOUT_APPROVERS;
   if (groups.length > 0 || users.length >= data.MOVEOUT_APPROVALS) return [];
   return [

@@ -24,19 +24,24 @@ export function findUnknownSettings(
     // OCP_HZ_2_URL is not a misspelled setting of `hz` if there is an OCP `hz-2`, listed or not.
     ...[...ocpNames, ...findUnlistedOcps(env, ocpNames)].flatMap(listOcpSettingNames),
   ]);
+
+  // A name is checked only if it has one of these prefixes, and is compared with the settings that share it.
   const namespaces = [
     { prefix: 'MOVEOUT_', names: settingNames },
     ...ocpNames.map((ocp) => ({ prefix: getOcpSettingName(ocp, ''), names: listOcpSettingNames(ocp) })),
   ];
+
   return Object.keys(env).flatMap((name) => {
     const visibleName = name.replaceAll(INVISIBLE_CHARACTERS, '');
     if (visibleName !== name) {
       return `${visibleName} has an invisible character in its name. Retype the line, and save the file as UTF-8 without a BOM.`;
     }
+
     const candidates = namespaces
       .filter(({ prefix }) => name.toUpperCase().startsWith(prefix))
       .flatMap(({ names }) => names);
     if (knownNames.has(name) || candidates.length === 0) return [];
+
     const suggestion = findSimilarName(name.toUpperCase(), candidates);
     return suggestion === undefined
       ? `Unknown setting ${name}. Remove it, or look up the correct name in .env.example.`
