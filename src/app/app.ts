@@ -74,33 +74,34 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   const onFatalError = (error: unknown) => options.onFatalError?.(error);
 
   for (const warning of config.warnings) log.warn(warning);
-  const storage = await (options.connectStorage ?? connectStorage)(
-    options.storageLocation,
-    config.key,
-    options.slack.botToken,
-  );
+
+  const connect = options.connectStorage ?? connectStorage;
+  const storage = await connect(options.storageLocation, config.key, options.slack.botToken);
   shutdownHooks.push(storage.close);
   const { backend, lease } = storage;
-  // No request is reconciled before `scheduler` exists.
+
+  // Reporting an error needs the scheduler, which is created further down. That is safe, because no request is
+  // reconciled before then.
   const publishScheduler = { enqueuePublish: (id: string): void => scheduler.enqueuePublish(id) };
   const internalErrors = createInternalErrors({
     log,
     monotonicClock: systemMonotonicClock,
     scheduler: publishScheduler,
   });
+
   // The monitor starts first, because a standby must respond to health checks while it waits for the lease.
   const monitor = await startMonitoring(config, storage, { log, internalErrors }, timeouts.monitorCacheMs);
   shutdownHooks.push(monitor.close);
+
+  // A standby process waits here until it gets the lease.
   const { stores, damagedFiles } = await createStorage(storage, log, onFatalError);
-  const ocpConnections = await (options.openOcps ?? openOcps)(
-    config,
-    log,
-    backend.location,
-    clock,
-    options.createOcpTransport,
-  );
+
+  const openClients = options.openOcps ?? openOcps;
+  const ocpConnections = await openClients(config, log, backend.location, clock, options.createOcpTransport);
   shutdownHooks.push(ocpConnections.stop);
 
+  // The engine and the Slack app need each other. So Slack's API clients come first, then the engine, which uses them,
+  // and then the listeners and the publisher, which use the engine.
   const callTimed = monitor.metrics.timeCall;
   const callAsLeader = guardWithLease(lease.isHeld, callTimed);
   const api = createSlackApi({
@@ -140,24 +141,33 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   shutdownHooks.push(scheduler.stop, slackApp.stopQueue, slackApp.disconnect);
 
   await deleteStaleSecrets(context);
+
+  // The first heartbeat pauses requests after a long downtime, so it must precede any work on them.
   shutdownHooks.push(await startHeartbeat(context));
   await slackApp.connect(STARTUP_WAIT_MS, onFatalError);
+
+  // The follow-ups are checked now, and then every hour.
   void refreshFollowUps(context);
   shutdownHooks.push(
     (options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(context), config.calendar.timezone),
   );
+
+  // Crash recovery is simply the next run of every unfinished request.
   const active = await context.requestStore.listActive();
   for (const request of active) scheduler.enqueue(request.id);
+
   monitor.serveStatus(context);
   monitor.checks.push(...createHealthChecks(context, api.clients, damagedFiles, slackApp.socketMonitor));
   const summary = { version: moveout.version, requests: active.length, data: backend.location };
   logReady(log, summary, slackApp.socketMonitor);
-  // Practice mode has already read the real OCPs, and now works on copies.
+
+  // The setup checks come last, so that they do not delay the migrations that are waiting to resume. Practice mode
+  // skips the OCPs, because it has already read the real ones, and now works on copies.
   if (config.ocps.length > 0 && !config.isPractice) {
     void logOcpProblems(ocpConnections.ocps, log, api.shutdown.signal);
   }
-  // The checks come last, so that they do not delay the migrations that are waiting to resume.
   await pTimeout(slackApp.logSetupProblems(), { milliseconds: STARTUP_WAIT_MS, message: false });
+
   return { engine: slackApp.engine, context, createPanel: ocpConnections.createPanel };
 }
 

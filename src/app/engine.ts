@@ -1,3 +1,4 @@
+/** Assembles the engine, and starts its periodic work. */
 import type { Config } from '../config/config.ts';
 import { getChildProcessEnv } from '../config/env.ts';
 import type { Timeouts } from '../domain/planner/timeouts.ts';
@@ -37,12 +38,13 @@ export function createEngineContext(options: EngineOptions): {
   scheduler: Scheduler;
 } {
   const { config, ocpConnections, log, internalErrors, clock } = options;
+
+  // The scheduler and the context refer to each other. `context` exists by the time that a queue first runs.
   const reconcile: SchedulerOptions['reconcile'] = (queueName, id) =>
     internalErrors.track(queueName, id, () => {
       if (queueName === 'publish') return options.publish(id);
-      return queueName === 'request'
-        ? reconcileRequest(context, id)
-        : reconcileMigrations(context, id, queueName);
+      if (queueName === 'request') return reconcileRequest(context, id);
+      return reconcileMigrations(context, id, queueName);
     });
   const scheduler = createScheduler({
     reconcile: (queueName, id) => withRequestId(id, () => reconcile(queueName, id)),
@@ -50,6 +52,7 @@ export function createEngineContext(options: EngineOptions): {
     monotonicClock: systemMonotonicClock,
     startTicker: options.ticker,
   });
+
   const context: EngineContext = {
     ...options.stores,
     ...options.slackPorts,

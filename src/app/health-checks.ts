@@ -20,12 +20,17 @@ const NOOP_METRICS: MetricsRecorder = {
   timeCall: (_service, _call, send) => send(),
 };
 
-/**
- * Starts the health and metrics server if a port is configured. It also runs on a standby process.
- *
- * Only storage is checked at first. The caller adds to the returned `checks` as other components start,
- * and calls `serveStatus` once it is the leader.
- */
+/** The health and metrics server, or a stand-in that does nothing if no port is configured. */
+export interface RunningMonitor {
+  readonly metrics: MetricsRecorder;
+  /** Only storage is checked at first. The caller adds checks as other components start. */
+  readonly checks: HealthCheck[];
+  /** Starts reporting the status of requests. Call it once this process is the leader. */
+  serveStatus(engine: StatusSources & Pick<EngineContext, 'requestStore'>): void;
+  close(): unknown;
+}
+
+/** Starts the health and metrics server if a port is configured. It also runs on a standby process. */
 export async function startMonitoring(
   { metricsPort: port, metricsHost: host }: Pick<Config, 'metricsPort' | 'metricsHost'>,
   {
@@ -34,7 +39,8 @@ export async function startMonitoring(
   }: Pick<StorageHandle, 'backend'> & { readonly lease: Pick<StorageHandle['lease'], 'isHeld'> },
   { log, internalErrors }: Pick<EngineContext, 'log' | 'internalErrors'>,
   monitorCacheMs: number,
-) {
+): Promise<RunningMonitor> {
+  // Only the leader may write, so a standby tests the storage with a read.
   const checkStorage = shareWhileRunning<unknown>(() =>
     lease.isHeld() ? probeStorage(backend) : backend.list('active'),
   );
@@ -42,11 +48,14 @@ export async function startMonitoring(
   if (port === undefined) {
     return { metrics: NOOP_METRICS, checks, serveStatus: () => undefined, close: () => undefined };
   }
+
   // These modules are loaded lazily, because most installations do not serve metrics.
   const { createMetrics } = await import('../observability/metrics.ts');
   const { startMonitorServer } = await import('../observability/server.ts');
   const metrics = createMetrics();
   const onInternalError = (error: unknown) => internalErrors.report('monitoring', error);
+
+  // There is no status report until `serveStatus` supplies the engine, and none without the lease.
   let loadReport: (() => Promise<StatusReport>) | undefined;
   const serverOptions = {
     host,
@@ -60,7 +69,8 @@ export async function startMonitoring(
   };
   const { url, close } = await startMonitorServer(serverOptions);
   log.info('serving health and metrics', { url });
-  const serveStatus = (engine: StatusSources & Pick<EngineContext, 'requestStore'>): void => {
+
+  const serveStatus: RunningMonitor['serveStatus'] = (engine) => {
     loadReport = shareWhileRunning(() => loadStatusReport(engine));
   };
   return { metrics, checks, serveStatus, close };
@@ -88,7 +98,7 @@ export function createHealthChecks(
   clients: SlackClients,
   damagedFiles: ReadonlySet<string>,
   socketMonitor: SocketMonitor,
-) {
+): HealthCheck[] {
   return [
     { name: 'slack', isCritical: true, run: () => assertSlackConnected(clients, socketMonitor) },
     {
@@ -131,15 +141,17 @@ export async function assertNoStalledRequests(
   damagedFiles: ReadonlySet<string>,
 ): Promise<void> {
   const { requests, followUps } = await loadStatusReport(engine);
-  const alerting = requests
+
+  const requestFaults = requests
     .filter(({ isAlerting }) => isAlerting)
     .map(({ id, phase, problems }) => {
       const causes = problems.map(({ code, clusters }) => `${code} (${clusters.join(', ')})`);
       return `${id}: ${causes.join(', ') || phase}`;
     });
-  const results = followUps
+  const followUpFaults = followUps
     .filter(({ isAlerting }) => isAlerting)
     .map(({ request, kind, cluster, proxy }) => `${request}: ${kind} (${cluster ?? proxy})`);
-  const faults = [...damagedFiles, ...alerting, ...results];
+
+  const faults = [...damagedFiles, ...requestFaults, ...followUpFaults];
   if (faults.length > 0) throw new CheckFailedError(faults.join('\n'));
 }

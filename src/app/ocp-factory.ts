@@ -43,6 +43,7 @@ export async function openOcps(
     const { startOcpSimulators } = await import('../simulators/ocp/factory.ts');
     return startOcpSimulators({ ...config, folder: directory, clock, log });
   }
+
   const logCall = ({ level, ...call }: OcpCallLogEntry) => log[level]('OCP call', call);
   const options = { monotonicClock: systemMonotonicClock, onCall: logCall };
   if (config.isPractice) {
@@ -54,23 +55,26 @@ export async function openOcps(
       log,
     });
   }
+
   const clients = config.ocps.map((connection) =>
     createOcpClient(connection, { ...options, transport: createTransport?.(connection) }),
   );
   return {
     ocps: clients.map(({ ocp }) => ocp),
-    stop: async () => void (await Promise.all(clients.map(({ close }) => close()))),
+    async stop() {
+      await Promise.all(clients.map(({ close }) => close()));
+    },
   };
 }
 
 /** Routes every method of the client through `intercept`, except the cached, display-only reads in `recent`. */
-export function interceptOcpCalls(intercept: CallInterceptor, ocp: OcpClient): OcpClient {
-  return new Proxy(ocp, {
+export function interceptOcpCalls(intercept: CallInterceptor, client: OcpClient): OcpClient {
+  return new Proxy(client, {
     get(target, name) {
       const value: unknown = Reflect.get(target, name);
       if (typeof value !== 'function') return value;
       return (...args: unknown[]) =>
-        intercept(ocp.name, String(name), async () => Reflect.apply(value, target, args));
+        intercept(client.name, String(name), async () => Reflect.apply(value, target, args));
     },
   });
 }

@@ -71,10 +71,12 @@ export function createSlackApi(options: SlackApiOptions): SlackApi {
     background: new InterceptedWebClient(access, options.callAsLeader, { timeoutMs: BACKGROUND_TIMEOUT_MS }),
   };
   const appClient = new InterceptedWebClient(access, options.callTimed, { token: access.appToken });
+
   const shutdown = new AbortController();
   const identity = fetchBotIdentity(clients.interactive, log, shutdown.signal);
   // Errors are handled where `identity` is awaited. Until then, an unhandled rejection would end the process.
   identity.catch(() => undefined);
+
   const onError = (error: unknown) => internalErrors.report('user lookup', error);
   const ports = {
     users: createUserDirectory(clients.interactive, { ...config, channel, identity, onError }),
@@ -124,6 +126,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   const { access, clients, appClient, identity, shutdown } = options.api;
   const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
   const { app, socketMonitor } = createBoltApp({ ...access, log, identity });
+
   const slackSetup = { client: clients.interactive, appClient, channel };
   const context: ListenerContext = {
     engine: createEngine(engineContext),
@@ -150,29 +153,35 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     passwordAttempts: createPasswordAttemptLimiter(),
     fetchCardLink: createCardLinkFetcher(engineContext, clients),
   };
+
   const publish = createPublisher(context, queue, {
     monotonicClock: engineContext.monotonicClock,
     timeouts: { ...engineContext.timeouts, ...options.publisherIntervals },
   });
   registerListeners(app, context);
 
+  /** Warns if another process is connected to the same Slack app, because it would receive some of the clicks. */
+  function reportSharedApp(): void {
+    if (!socketMonitor.wasShared()) return;
+
+    // Practice mode must not intercept the clicks meant for a production instance.
+    if (config.isPractice) throw new SetupError(SHARED_APP_MESSAGE);
+    log.warn('another process may be connected to this Slack app', { problem: SHARED_APP_MESSAGE });
+  }
+
   return {
     engine: context.engine,
     socketMonitor,
     publish,
     async connect(waitMs, onFatalError) {
-      // Practice mode must not intercept the clicks meant for a production instance.
-      const connection = identity
-        .then(() => app.start())
-        .then(() => {
-          if (!socketMonitor.wasShared()) return;
-          if (config.isPractice) throw new SetupError(SHARED_APP_MESSAGE);
-          log.warn('another process may be connected to this Slack app', { problem: SHARED_APP_MESSAGE });
-        });
+      const connection = identity.then(() => app.start()).then(reportSharedApp);
+
+      // An error during the wait rejects this call. A later one has no caller left, so it goes to `onFatalError`.
       let isStarted = false;
       connection.catch((error: unknown) => {
         if (isStarted && !shutdown.signal.aborted) onFatalError(error);
       });
+
       await pTimeout(connection, { milliseconds: waitMs, message: false });
       isStarted = true;
     },
@@ -191,11 +200,13 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   };
 }
 
+/** Returns the consoles' URLs by OCP name. In the demo, they all lead to the Slack simulator's OCP panel. */
 function getConsoles({ config, engineContext, ocpPanelUrl }: SlackAppOptions): ListenerContext['consoles'] {
   if (config.ocps.length > 0 || ocpPanelUrl === undefined) return config.consoles;
   return Object.fromEntries(engineContext.ocps.map(({ name }) => [name, toConsoleUrl(ocpPanelUrl)]));
 }
 
+/** Creates the function that fetches the link to a request's card. It yields undefined without a card or a link. */
 function createCardLinkFetcher(
   engineContext: EngineContext,
   { interactive }: SlackClients,
@@ -205,10 +216,14 @@ function createCardLinkFetcher(
     const [channel = '', message_ts = ''] = key.split(' ');
     return (await interactive.chat.getPermalink({ channel, message_ts })).permalink;
   });
+
   return async (requestId) => {
     const { card } = await engineContext.requestStore.loadCursor(requestId);
-    const skipLink = (error: unknown) =>
-      void reportError({ errors: engineContext.internalErrors }, 'card link', error, { request: requestId });
-    return card && fetchPermalink(`${card.channel} ${card.ts}`).catch(skipLink);
+    if (card === undefined) return undefined;
+
+    return fetchPermalink(`${card.channel} ${card.ts}`).catch((error: unknown) => {
+      reportError({ errors: engineContext.internalErrors }, 'card link', error, { request: requestId });
+      return undefined;
+    });
   };
 }

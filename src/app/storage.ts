@@ -68,6 +68,7 @@ export async function createStorage(
   }
 }
 
+/** Waits for the lease, and then opens the stores. A damaged file is skipped, and logged once. */
 async function loadStoresAsLeader(
   { backend, lease, secretStore }: StorageConnection,
   log: Logger,
@@ -82,11 +83,13 @@ async function loadStoresAsLeader(
     },
     onLost: () => onLeaseLost(new SetupError(LEASE_LOST)),
   });
+
   const damagedFiles = new Set<string>();
   const reportDamaged = ({ message }: Error) => {
     if (!damagedFiles.has(message)) log.error('skipped a damaged file', { reason: message });
     damagedFiles.add(message);
   };
+
   const stores = {
     requestStore: await openRequestStore(backend, reportDamaged, (request, events) =>
       writeAuditLog(log, request, events),

@@ -3,6 +3,7 @@ import { connectStorage } from '../app/storage.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
 import { createDiagnosticChecks } from '../doctor/doctor.ts';
+import type { SlackCheckOptions } from '../doctor/slack-checks.ts';
 import {
   type CheckResult,
   createSkippedCheck,
@@ -35,6 +36,7 @@ export async function runDoctor(): Promise<void> {
   process.stdout.write(formatReport(results), () => process.exit(exitCode));
 }
 
+/** Runs all checks, and masks the secrets in their results. If the configuration is invalid, that is the only result. */
 async function diagnose(): Promise<readonly CheckResult[]> {
   let config: Config;
   try {
@@ -43,18 +45,17 @@ async function diagnose(): Promise<readonly CheckResult[]> {
     if (!(error instanceof ConfigError)) throw error;
     return [{ name: CONFIGURATION, kind: 'failed', message: error.message }];
   }
+
   const maskSecrets = createMasker(config.secrets);
   const results = await runChecks(await createChecks(config), describeFailure);
-  return [
-    checkConfiguration(config),
-    ...results.map((result) => {
-      // The name of the storage check contains the value of a setting.
-      const name = maskSecrets(result.name);
-      return result.message === undefined
-        ? { ...result, name }
-        : { ...result, name, message: maskSecrets(result.message) };
-    }),
-  ];
+  return [checkConfiguration(config), ...results.map((result) => maskResult(result, maskSecrets))];
+}
+
+function maskResult(result: CheckResult, maskSecrets: (text: string) => string): CheckResult {
+  // The name of the storage check contains the value of a setting.
+  const name = maskSecrets(result.name);
+  if (result.message === undefined) return { ...result, name };
+  return { ...result, name, message: maskSecrets(result.message) };
 }
 
 function checkConfiguration(config: Config): CheckResult {
@@ -64,12 +65,17 @@ function checkConfiguration(config: Config): CheckResult {
   return { name: CONFIGURATION, kind: 'warning', message: notes.join('\n') };
 }
 
+/** Connects to what the configuration names, without taking the lease, and creates the checks for it. */
 async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
   const { slack, channel = '' } = config;
+
+  // The demo and practice mode use temporary storage, so there is none to check.
   const isPersistent = slack !== undefined && !config.isPractice;
   const storage = isPersistent ? await connectStorage(config.data, config.key, slack.botToken) : undefined;
+
   // Practice mode is checked against the real OCPs, which its configuration makes read-only.
   const ocps = config.ocps.map((ocp) => createOcpClient(ocp, { monotonicClock: systemMonotonicClock }).ocp);
+
   const checks = createDiagnosticChecks({
     config,
     slack: slack && { ...createSlackClients(slack), channel },
@@ -81,7 +87,9 @@ async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
 }
 
 /** Creates a client for each token. They log nothing, because the report says everything that the SDK would. */
-export function createSlackClients(slack: SlackConnectionConfig) {
+export function createSlackClients(
+  slack: SlackConnectionConfig,
+): Pick<SlackCheckOptions, 'client' | 'appClient'> {
   const logger = createBoltLogger(createLogger('error', () => undefined));
   const createClient = (token: string) =>
     new InterceptedWebClient({ ...slack, logger }, (_service, _method, call) => call(), { token });
@@ -108,16 +116,19 @@ const LABELS: Readonly<Record<CheckResult['kind'], string>> = {
 };
 const LABEL_WIDTH = 9;
 
-/** If nothing has failed, the checks that were never meant to run share one line, without their reasons. */
+/** Formats each result as a labeled line with its message indented below, and ends with a summary. */
 function formatReport(results: readonly CheckResult[]): string {
+  // If nothing has failed, the checks that were never meant to run share one line, without their reasons.
   const isHealthy = results.every(({ kind }) => kind !== 'failed');
   const brief = results.filter((result) => isHealthy && result.kind === 'skipped' && result.isExpected);
   const detailed = results.filter((result) => !brief.includes(result));
 
-  const lines = detailed.flatMap((result) => [
-    `${LABELS[result.kind].padEnd(LABEL_WIDTH)}${result.name}`,
-    ...(result.message?.split('\n') ?? []).map((line) => `${' '.repeat(LABEL_WIDTH + 2)}${line}`),
-  ]);
+  const lines: string[] = [];
+  for (const { kind, name, message } of detailed) {
+    lines.push(`${LABELS[kind].padEnd(LABEL_WIDTH)}${name}`);
+    const messageLines = message?.split('\n') ?? [];
+    lines.push(...messageLines.map((line) => `${' '.repeat(LABEL_WIDTH + 2)}${line}`));
+  }
   if (brief.length > 0) {
     lines.push(`${LABELS.skipped.padEnd(LABEL_WIDTH)}${brief.map(({ name }) => name).join(', ')}`);
   }

@@ -69,9 +69,14 @@ export function createProgram(args: readonly string[]): Command {
 
 /** Masks the arguments that a usage error quotes, because a secret may have been pasted as one. */
 function maskArguments(message: string, args: readonly string[]): string {
-  return args
-    .flatMap((arg) => [arg, arg.replace(/^--env=/, '')])
-    .reduce((text, arg) => text.replaceAll(`'${arg}'`, () => `'${maskArgument(arg)}'`), message);
+  // An error about `--env=value` may quote only the value.
+  const quotableArgs = args.flatMap((arg) => [arg, arg.replace(/^--env=/, '')]);
+
+  let maskedMessage = message;
+  for (const arg of quotableArgs) {
+    maskedMessage = maskedMessage.replaceAll(`'${arg}'`, () => `'${maskArgument(arg)}'`);
+  }
+  return maskedMessage;
 }
 
 /** Keeps a short lowercase word, option or path. Of anything else, keeps only the name of an option or setting. */
@@ -92,6 +97,7 @@ function reportUnloadedEnv(command: Command): void {
   }
 }
 
+/** Loads the file that `--env` names, if any. Exits if it cannot be used. */
 async function applyEnvOption(file: string | undefined): Promise<void> {
   if (file === undefined) return;
   const { loadEnvFile } = await import('../config/env-file.ts');
@@ -114,5 +120,6 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
     strict: false,
     tokens: true,
   });
-  return tokens.every((token) => token.kind === 'option' && token.name === 'env') ? ['start', ...args] : args;
+  const hasOnlyEnvOption = tokens.every((token) => token.kind === 'option' && token.name === 'env');
+  return hasOnlyEnvOption ? ['start', ...args] : args;
 }

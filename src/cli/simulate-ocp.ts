@@ -31,6 +31,7 @@ async function startServers(): Promise<void> {
   const config = readOcpServerConfig();
   const { OCP_USERNAME: username, OCP_PASSWORD: password, OCP_DATA_DIR: folder, OCP_PORT: port } = config;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => process.exit(0));
+
   if (folder !== undefined) await mkdir(folder, { recursive: true });
   const { hz, sh } = await openOcpSimulators({
     folder,
@@ -39,6 +40,8 @@ async function startServers(): Promise<void> {
     clock: { now: () => new Date() },
     log: createLogger('info', writeToStderr),
   });
+
+  // Each OCP gets its own server, on consecutive ports. With port 0, the system chooses a free one for each.
   const settings = ['OCP_NAMES=hz,sh'];
   for (const [index, simulator] of [hz, sh].entries()) {
     simulator.start();
@@ -48,6 +51,7 @@ async function startServers(): Promise<void> {
       host: config.OCP_HOST,
       port: port === 0 ? 0 : port + index,
     });
+
     const ocpSettings = {
       URL: url,
       USERNAME: username,
@@ -58,6 +62,8 @@ async function startServers(): Promise<void> {
       settings.push(formatEnvLine(getOcpSettingName(simulator.name, name), value));
     }
   }
+
+  // Only the settings go to standard output, so that they can be redirected to a file.
   process.stderr.write(
     'Two simulated OCPs are running. Press Ctrl+C to stop them. Give Moveout these settings:\n',
   );

@@ -32,6 +32,7 @@ export async function runStart(): Promise<void> {
   );
 }
 
+/** Loads the configuration, sets up logging and starts the bot. If that fails, releases whatever was opened. */
 async function configureAndStart(): Promise<void> {
   const config = loadConfig();
   maskSecrets = createMasker(config.secrets);
@@ -39,8 +40,10 @@ async function configureAndStart(): Promise<void> {
     ? createLogger('warn', writePlainLine, config.secrets)
     : createLogger(config.logLevel, writeToStderr, config.secrets);
   fatalLogger = log;
+
   const shutdownHooks: ShutdownHook[] = [];
   stopOnSignals(shutdownHooks, log);
+
   try {
     await start(config, log, shutdownHooks);
   } catch (error) {
@@ -60,17 +63,21 @@ function writePlainLine(line: string): void {
   writeToStderr(text.replaceAll(/(?!\n)\p{Cc}/gu, ' '));
 }
 
+/** Starts the bot in the configured Slack workspace, or else together with the Slack simulator. */
 async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[]): Promise<void> {
   const onFatalError = (error: unknown) => exitWithError('Moveout has stopped. ', error);
+
   // The simulator and practice mode use a temporary directory, so their requests can never migrate a real cluster.
   const isPersistent = config.slack !== undefined && !config.isPractice;
   const storageLocation = isPersistent ? config.data : await mkdtemp(join(tmpdir(), 'moveout-'));
   if (!isPersistent) shutdownHooks.push(() => rm(storageLocation, { recursive: true, force: true }));
+
   const options = { config, log, shutdownHooks, onFatalError, storageLocation };
   if (config.slack !== undefined) {
     await startMoveout({ ...options, channel: config.channel ?? '', slack: config.slack });
     return;
   }
+
   // The simulator is loaded lazily, so that it uses no memory in production.
   const { startBundledSlackSimulator } = await import('../simulators/slack/simulator.ts');
   const slack = await startBundledSlackSimulator(config.localPort);
@@ -83,9 +90,12 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
 
   const { channel, ocpPanelUrl } = slack;
   const { engine, context, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
+
+  // If the OCPs are simulated too, the Slack simulator shows a panel that stands in for their consoles.
   const loadFollowUps = async () => (await engine.loadActiveRequests()).flatMap(listFollowUps);
   const checkFollowUps = () => refreshFollowUps(context);
   if (createPanel !== undefined) slack.showOcpPanel(createPanel({ loadFollowUps, checkFollowUps }));
+
   process.stdout.write(
     `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,
   );

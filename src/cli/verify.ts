@@ -32,7 +32,9 @@ export async function runVerify({ location: givenLocation, isSigning }: VerifyOp
     const { NODE_ENV: _, ...env } = normalizeEnv();
     const config = loadConfig(env);
     secrets = [...secrets, ...config.secrets];
-    process.exitCode = (await verify(config, givenLocation ?? config.data, isSigning)) ? 0 : 1;
+
+    const isIntact = await verify(config, givenLocation ?? config.data, isSigning);
+    process.exitCode = isIntact ? 0 : 1;
   } catch (error) {
     process.stderr.write(createMasker(secrets)(`${formatError(error)}\n`));
     process.exitCode = 2;
@@ -45,6 +47,7 @@ async function verify({ key, slack }: Config, location: string, isSigning: boole
     throw new SetupError('--sign needs a key. Set MOVEOUT_KEY_FILE to the file that contains it.');
   }
   await assertLocationExists(location);
+
   const storageLocation = isSigning ? await dropPrivileges(location) : location;
   const {
     backend: unsignedBackend,
@@ -57,6 +60,8 @@ async function verify({ key, slack }: Config, location: string, isSigning: boole
     if (!(await hasData(backend))) {
       throw new SetupError(`${backend.location} contains no Moveout data. ${LOCATION_FIX}`);
     }
+
+    // Signing rewrites every record, so it needs the lease.
     if (isSigning && key !== undefined) {
       await lease.acquire({
         beforeAttempt: () => assertReadableFormat(backend),
@@ -68,6 +73,7 @@ async function verify({ key, slack }: Config, location: string, isSigning: boole
       printLine(`Files signed: ${await signAllRecords(unsignedBackend, key)}`);
       await reencryptSecrets(backend, key, slack?.botToken ?? '');
     }
+
     const { requests, problems } = await verifyRequests(backend);
     for (const problem of problems) printLine(problem);
     printLine(`Checked ${backend.location}`);

@@ -26,36 +26,45 @@ const UNTRIED_SLACK_ACTIONS =
 
 /** Creates a check for everything that Moveout needs. What cannot be tried safely is listed as skipped. */
 export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCheck[] {
-  const { config, slack, backend, ocps, leader } = options;
+  const { config, backend, ocps, leader } = options;
   const isLeader = leader !== undefined;
-  const slackChecks =
-    slack === undefined
-      ? [createSkippedCheck('Slack', 'No Slack tokens are set, so Slack is simulated.')]
-      : [
-          ...createSlackChecks({ ...slack, config }),
-          createConnectionCheck(leader),
-          createSkippedCheck('Slack actions', UNTRIED_SLACK_ACTIONS),
-        ];
+  const slackChecks = createSlackSection(options);
+
+  // These results name storage locations and OCPs, which in Slack only channel members may see.
+  const storageChecks =
+    backend === undefined ? [TEMPORARY_STORAGE_CHECK] : createStorageChecks(backend, isLeader);
   const membersOnlyChecks = [
-    ...(backend === undefined
-      ? [
-          createSkippedCheck(
-            'Storage',
-            'The demo and practice mode use a new temporary directory at each start.',
-          ),
-        ]
-      : createStorageChecks(backend, isLeader)),
+    ...storageChecks,
     ...createTlsWarnings(config),
     ...createOcpChecks(ocps, { config, isLeader }),
-    ...(config.passwordCommand === undefined ? [] : [PASSWORD_COMMAND_CHECK]),
   ];
+  if (config.passwordCommand !== undefined) membersOnlyChecks.push(PASSWORD_COMMAND_CHECK);
+
   return [...slackChecks, ...membersOnlyChecks.map((check) => ({ ...check, isMembersOnly: true }))];
 }
 
+function createSlackSection({ config, slack, leader }: DiagnosticOptions): DiagnosticCheck[] {
+  if (slack === undefined) {
+    return [createSkippedCheck('Slack', 'No Slack tokens are set, so Slack is simulated.')];
+  }
+
+  return [
+    ...createSlackChecks({ ...slack, config }),
+    createConnectionCheck(leader),
+    createSkippedCheck('Slack actions', UNTRIED_SLACK_ACTIONS),
+  ];
+}
+
+const TEMPORARY_STORAGE_CHECK = createSkippedCheck(
+  'Storage',
+  'The demo and practice mode use a new temporary directory at each start.',
+);
 const PASSWORD_COMMAND_CHECK = createSkippedCheck(
   'Password command',
   'It was not run, because it fetches a real password. The request form runs it for the selected clusters.',
 );
+
+/** Creates the check that no other process is connected to the same Slack app. Only the leader can tell. */
 function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticCheck {
   const name = 'Slack connection';
   if (leader === undefined) {
@@ -86,12 +95,12 @@ function createTlsWarnings(config: Config): DiagnosticCheck[] {
 }
 
 function listEndpoints({ ocps, data }: Pick<Config, 'data' | 'ocps'>) {
-  // A Windows path such as C:\data also parses as a URL.
-  const database = data.startsWith('mysql://') ? tryParseUrl(data) : undefined;
-  return [
-    ...ocps.map(({ name, url }) => ({ label: `OCP ${name}`, url })),
-    ...(database === undefined ? [] : [{ label: 'the database', url: database }]),
-  ];
+  const endpoints = ocps.map(({ name, url }) => ({ label: `OCP ${name}`, url }));
+
+  // The scheme is checked first, because a Windows path such as C:\data also parses as a URL.
+  const databaseUrl = data.startsWith('mysql://') ? tryParseUrl(data) : undefined;
+  if (databaseUrl !== undefined) endpoints.push({ label: 'the database', url: databaseUrl });
+  return endpoints;
 }
 
 /** Whether the URL reaches another machine without TLS. */

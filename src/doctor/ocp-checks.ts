@@ -51,27 +51,35 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
   if (ocps.length === 0) return [createSkippedCheck('OCPs', 'No OCP is configured, so two are simulated.')];
   const hasSeveralOcps = ocps.length > 1;
   const { isPractice } = options.config;
+
   const readChecks = ocps.map((ocp) => createReadCheck(ocp, () => checkReads(ocp, hasSeveralOcps)));
-  const addressCheck = {
-    name: 'OCP addresses',
-    requires: readChecks,
-    timeoutMs: READ_CHECK_TIMEOUT_MS,
-    run: () => checkDistinctServers(ocps),
-  };
-  const takeoverChecks = ocps.map((ocp, index) => ({
-    name: `Takeover permission in OCP ${ocp.name}`,
-    requires: readChecks.slice(index, index + 1),
-    run: () => checkTakeoverPermission(ocp),
-  }));
-  return [
-    ...readChecks,
-    // Practice mode only reads the OCPs, and a precheck is a POST.
-    ...(hasSeveralOcps ? [addressCheck, ...(isPractice ? [] : takeoverChecks)] : []),
-    ...(isPractice && options.isLeader ? [REAL_OCPS_CHECK] : []),
-    ...UNTRIED_CHECKS,
-  ];
+  const checks = [...readChecks];
+
+  if (hasSeveralOcps) {
+    checks.push({
+      name: 'OCP addresses',
+      requires: readChecks,
+      timeoutMs: READ_CHECK_TIMEOUT_MS,
+      run: () => checkDistinctServers(ocps),
+    });
+  }
+
+  // A single OCP takes no cluster over. Practice mode only reads the OCPs, and a precheck is a POST.
+  if (hasSeveralOcps && !isPractice) {
+    const takeoverChecks = ocps.map((ocp, index) => ({
+      name: `Takeover permission in OCP ${ocp.name}`,
+      // Only this OCP's own reads must pass first.
+      requires: readChecks.slice(index, index + 1),
+      run: () => checkTakeoverPermission(ocp),
+    }));
+    checks.push(...takeoverChecks);
+  }
+
+  if (isPractice && options.isLeader) checks.push(REAL_OCPS_CHECK);
+  return [...checks, ...UNTRIED_CHECKS];
 }
 
+/** Creates a check that reads one OCP. If a read times out, its failure names the setting to check. */
 function createReadCheck({ name }: OcpClient, run: DiagnosticCheck['run']): DiagnosticCheck {
   const addressSettings = getOcpSettingName(name, 'URL');
 
@@ -111,13 +119,17 @@ async function listManagedClusters(ocp: OcpClient): Promise<readonly ClusterSumm
   return (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
 }
 
+/** Fails if a read that a migration needs does not work. Otherwise reports the OCP's version, with any warnings. */
 async function checkReads(ocp: OcpClient, hasSeveralOcps: boolean): Promise<CheckOutcome> {
   // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
   const clusters = await listManagedClusters(ocp);
   const problems = await findReadProblems(ocp);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
+
   const version = await ocp.fetchVersion();
-  const warnings = [...findVersionWarnings(version), ...(hasSeveralOcps ? await fetchHostWarnings(ocp) : [])];
+  const warnings = findVersionWarnings(version);
+  if (hasSeveralOcps) warnings.push(...(await fetchHostWarnings(ocp)));
+
   const summary = `Version ${version}, ${formatCount(clusters.length, 'cluster')}.`;
   return { kind: warnings.length > 0 ? 'warning' : 'passed', message: [summary, ...warnings].join(' ') };
 }
@@ -129,6 +141,7 @@ function findVersionWarnings(version: string): string[] {
   return [`Moveout is written for OCP V${oldest} to V${newest}. Migrate a test cluster first.`];
 }
 
+/** Warns about what the OCP lacks for adding hosts during a takeover. */
 async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
   const { credentials, types } = await ocp.fetchHostOptions();
   const warnings: string[] = [];
@@ -145,7 +158,12 @@ async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
   return warnings;
 }
 
-/** OCP reports no ID of its own, so a server is recognized by its clusters and the IDs that it gave them. */
+/**
+ * Warns if two configured URLs lead to the same OCP.
+ *
+ * OCP reports no ID of its own, so a server is recognized by its clusters and the IDs that it gave them. If hz and sh
+ * both list `payments` under the ID 7, they are probably one server.
+ */
 async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOutcome> {
   const listings = await Promise.all(
     ocps.map(async (ocp) => ({
@@ -153,6 +171,7 @@ async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOu
       clusters: await listManagedClusters(ocp),
     })),
   );
+
   for (const cluster of listings.flatMap(({ clusters }) => clusters)) {
     const isSameRecord = (other: ClusterSummary) =>
       other.id === cluster.id && isSameCluster(cluster, other) !== false;
@@ -160,10 +179,13 @@ async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOu
       .filter(({ clusters }) => clusters.some(isSameRecord))
       .map(({ setting }) => setting);
     if (settings.length < 2) continue;
+
     const message = `${settings.join(' and ')} probably lead to one server, because they list the cluster ${cluster.name} under the same ID. Give each OCP its own URL.`;
     return { kind: 'warning', message };
   }
-  if (listings.filter(({ clusters }) => clusters.length === 0).length > 1) {
+
+  const emptyListings = listings.filter(({ clusters }) => clusters.length === 0);
+  if (emptyListings.length > 1) {
     return { kind: 'skipped', message: 'OCPs without clusters cannot be told apart.' };
   }
   return { kind: 'passed' };
@@ -175,6 +197,7 @@ async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOu
  */
 const DUMMY_TAKEOVER = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
 
+/** Tests the permission to take clusters over, by asking OCP to precheck a cluster that does not exist. */
 async function checkTakeoverPermission(ocp: OcpClient): Promise<CheckOutcome> {
   try {
     // Contacting a nonexistent cluster can be slow, so a timeout is not a failure.
@@ -185,12 +208,14 @@ async function checkTakeoverPermission(ocp: OcpClient): Promise<CheckOutcome> {
     if (result !== undefined) return { kind: 'passed' };
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
+
     const { kind, detail } = error.failure;
     if (kind === 'permission-denied' || kind === 'login-rejected' || kind === 'decryption-failed') {
       throw new CheckFailedError(
         `${error.message} Until this is fixed, no cluster can be migrated or returned to this OCP.`,
       );
     }
+
     // The dummy cluster does not exist, so OCP must reject it. Any other reason than those above means that
     // the call got past the permission check.
     if (error.outcome === 'rejected' && detail !== undefined && kind !== 'not-found') {
@@ -210,12 +235,15 @@ async function checkTakeoverPermission(ocp: OcpClient): Promise<CheckOutcome> {
  */
 export async function findReadProblems(ocp: OcpClient): Promise<readonly string[]> {
   const problems = new Set<string>();
+
+  // A failed read becomes a problem and resolves to undefined, so that the other reads are still tried.
   const tryRead = <T>(read: Promise<T>): Promise<T | undefined> =>
     read.catch((error: unknown) => {
       if (!(error instanceof OperationalError)) throw error;
       problems.add(formatError(error));
       return undefined;
     });
+
   const clusters = (await tryRead(listManagedClusters(ocp))) ?? [];
   const [hostOptions] = await Promise.all([tryRead(ocp.fetchHostOptions()), tryRead(ocp.fetchResources())]);
   if (hostOptions !== undefined && hostOptions.credentials === undefined) {
@@ -223,17 +251,23 @@ export async function findReadProblems(ocp: OcpClient): Promise<readonly string[
       "OCP did not list its SSH credentials. Check that Moveout's OCP user can read /api/v2/profiles/me/credentials.",
     );
   }
+
   const probeCluster = async (id: number) => {
     await tryRead(ocp.fetchCluster(id));
+
     const tasks = (await tryRead(ocp.listTasks(id))) ?? [];
     if (tasks.some(({ state }) => state === 'unknown')) {
       problems.add(
         'OCP reported a task status that Moveout does not recognize (/api/v2/tasks/instances, status).',
       );
     }
-    const { parseError } = (await tryRead(ocp.fetchBackups(id))) ?? {};
+
+    const backups = await tryRead(ocp.fetchBackups(id));
+    const parseError = backups?.parseError;
     if (parseError !== undefined) problems.add(`Moveout could not read a backup strategy: ${parseError}`);
   };
+
+  // The map keeps one cluster of each version.
   const clusterIdByVersion = new Map(clusters.map((cluster) => [cluster.obVersion, cluster.id]));
   await Promise.all([...clusterIdByVersion.values()].map(probeCluster));
   return [...problems];

@@ -40,41 +40,41 @@ export function createSlackChecks(
   scope: 'doctor' | 'startup' = 'doctor',
 ): DiagnosticCheck[] {
   const { client, appClient, config } = options;
+
+  // If the bot token is rejected, all other checks are skipped, so that this one cause is reported only once.
   const botTokenCheck = createCheck('Slack bot token', () => client.auth.test().then(() => PASSED));
   const requireBotToken = (check: DiagnosticCheck) => ({ ...check, requires: [botTokenCheck] });
+  const scopeCheck = requireBotToken(createCheck('Slack permissions', () => checkScopes(client)));
   const appTokenCheck = requireBotToken(
     createCheck('Slack app token', () => checkSocketMode(appClient), 'SLACK_APP_TOKEN'),
   );
+  const sameAppCheck = {
+    ...createCheck('Slack tokens match', () => checkSameApp(options)),
+    requires: [appTokenCheck],
+  };
   const channelCheck = requireBotToken(createCheck('Slack channel', () => checkChannel(options)));
+  const checks = [botTokenCheck, scopeCheck, appTokenCheck, sameAppCheck, channelCheck];
+
   const allowlists = [
     ['MOVEOUT_APPROVERS', config.approvers],
     ['MOVEOUT_REQUESTERS', config.requesters],
     ['MOVEOUT_ADMINS', splitUsersAndGroups(config.admins)],
   ] as const;
-  const userLists = allowlists
-    .map(([setting, allowlist]) => ({ setting, users: allowlist?.users ?? [] }))
-    .filter(({ users }) => scope === 'doctor' && users.length > 0);
-  return [
-    botTokenCheck,
-    requireBotToken(createCheck('Slack permissions', () => checkScopes(client))),
-    appTokenCheck,
-    {
-      ...createCheck('Slack tokens match', () => checkSameApp(options)),
-      requires: [appTokenCheck],
-    },
-    channelCheck,
-    ...allowlists.flatMap(([setting, allowlist]) =>
-      allowlist === undefined || allowlist.groups.length === 0
-        ? []
-        : requireBotToken(
-            createCheck(`User groups in ${setting}`, () => checkGroups(options, setting, allowlist)),
-          ),
-    ),
-    ...userLists.map(({ setting, users }) => ({
-      ...createCheck(`Users in ${setting}`, () => checkUsers(options, setting, users)),
-      requires: [channelCheck],
-    })),
-  ];
+  for (const [setting, allowlist] of allowlists) {
+    if (allowlist === undefined || allowlist.groups.length === 0) continue;
+    const groupCheck = createCheck(`User groups in ${setting}`, () =>
+      checkGroups(options, setting, allowlist),
+    );
+    checks.push(requireBotToken(groupCheck));
+  }
+  if (scope === 'startup') return checks;
+
+  for (const [setting, allowlist] of allowlists) {
+    if (allowlist === undefined || allowlist.users.length === 0) continue;
+    const userCheck = createCheck(`Users in ${setting}`, () => checkUsers(options, setting, allowlist.users));
+    checks.push({ ...userCheck, requires: [channelCheck] });
+  }
+  return checks;
 }
 
 /** Runs the checks and logs those that fail, because a broken Slack setup cannot be diagnosed in Slack. */
@@ -91,6 +91,7 @@ export function logFailedChecks(results: readonly CheckResult[], log: Logger): v
   }
 }
 
+/** Creates a check that turns Slack's errors into advice. `token` names the setting whose token the check uses. */
 function createCheck(
   name: string,
   run: DiagnosticCheck['run'],
@@ -99,7 +100,9 @@ function createCheck(
   const explain = (error: unknown): never => {
     const advice = formatSetupAdvice(error, token);
     if (advice !== undefined) throw new CheckFailedError(advice);
-    if (wrapSlackError(error) === error) throw error;
+
+    const isFromSlack = wrapSlackError(error) !== error;
+    if (!isFromSlack) throw error;
     throw new CheckFailedError(
       `A call to Slack failed (${formatError(error)}). Try again in a minute, and check slack-status.com.`,
     );
@@ -132,11 +135,13 @@ async function checkSocketMode(appClient: WebClient): Promise<CheckOutcome> {
   );
 }
 
+/** Checks that the bot token and the app token belong to the same Slack app. */
 async function checkSameApp({ client, appClient, channel }: SlackCheckOptions): Promise<CheckOutcome> {
   const [auth, { app_id: appTokenAppId }] = await Promise.all([client.auth.test(), appClient.auth.test()]);
   const workspace = await fetchGroupWorkspace(client, toBotIdentity(auth), channel);
   const scope = workspace === undefined ? {} : { team_id: workspace };
   const botAppId = (await client.bots.info({ bot: auth.bot_id ?? '', ...scope })).bot?.app_id;
+
   if (botAppId === undefined || appTokenAppId === undefined) {
     return { kind: 'skipped', message: 'Slack did not report which app each token belongs to.' };
   }
@@ -146,6 +151,7 @@ async function checkSameApp({ client, appClient, channel }: SlackCheckOptions): 
   );
 }
 
+/** Checks that Moveout can see the channel and post in it. */
 async function checkChannel({ client, channel, config }: SlackCheckOptions): Promise<CheckOutcome> {
   const { channel: info } = await client.conversations.info({ channel }).catch((error: unknown) => {
     if (!isChannelHidden(error)) throw error;
@@ -153,6 +159,7 @@ async function checkChannel({ client, channel, config }: SlackCheckOptions): Pro
       `Channel ${channel} is private or does not exist. Invite @Moveout, or check MOVEOUT_CHANNEL.`,
     );
   });
+
   if (info?.is_archived === true) {
     throw new CheckFailedError(`Channel ${channel} is archived. Set MOVEOUT_CHANNEL to another channel.`);
   }
@@ -166,6 +173,7 @@ async function checkChannel({ client, channel, config }: SlackCheckOptions): Pro
       `Posting in channel ${channel} is restricted. Allow Moveout under "Posting permissions" in the channel's settings, or change MOVEOUT_CHANNEL.`,
     );
   }
+
   return info.is_private === true ? PASSED : checkPublicChannel(config);
 }
 
@@ -183,6 +191,7 @@ function checkPublicChannel({ requesters, approvers }: SlackCheckOptions['config
   };
 }
 
+/** Fails if a user group in the allowlist that `setting` names has no members. */
 async function checkGroups(
   { client, channel }: SlackCheckOptions,
   setting: string,
@@ -190,6 +199,7 @@ async function checkGroups(
 ): Promise<CheckOutcome> {
   const workspace = await fetchGroupWorkspace(client, toBotIdentity(await client.auth.test()), channel);
   const members = await Promise.all(groups.map((id) => fetchGroupMembers(client, id, workspace)));
+
   const emptyGroups = groups.filter((_, index) => members[index]?.length === 0);
   if (emptyGroups.length === 0) return PASSED;
   throw new CheckFailedError(
@@ -197,31 +207,34 @@ async function checkGroups(
   );
 }
 
+/** Fails if a listed user does not exist, and warns if one is deactivated or not in the channel. */
 async function checkUsers(
   { client, channel }: SlackCheckOptions,
   setting: string,
   users: readonly string[],
 ): Promise<CheckOutcome> {
-  const accounts = await Promise.all(
-    users.map((user) =>
-      client.users.info({ user }).then(
-        ({ user: account = {} }) => account,
-        (error: unknown) => {
-          if (getPlatformErrorCode(error) !== 'user_not_found') throw error;
-          return undefined;
-        },
-      ),
-    ),
-  );
+  const accounts = await Promise.all(users.map((user) => fetchAccount(client, user)));
   const unknownUsers = users.filter((_, index) => accounts[index] === undefined);
   if (unknownUsers.length > 0) {
     throw new CheckFailedError(
       `These users do not exist: ${unknownUsers.join(', ')}. Correct ${setting}. To find an ID, open the user's Slack profile and select "Copy member ID".`,
     );
   }
+
   const members = await fetchChannelMembers(client, channel);
   const absentUsers = users.filter((user, index) => accounts[index]?.deleted || !members.includes(user));
   if (absentUsers.length === 0) return PASSED;
   const message = `These users are not in the channel, or are deactivated: ${absentUsers.join(', ')}. Invite them, or replace them in ${setting}.`;
   return { kind: 'warning', message };
+}
+
+/** Resolves to undefined if Slack does not know the user. */
+function fetchAccount(client: WebClient, user: string): Promise<{ readonly deleted?: boolean } | undefined> {
+  return client.users.info({ user }).then(
+    (response) => response.user ?? {},
+    (error: unknown) => {
+      if (getPlatformErrorCode(error) !== 'user_not_found') throw error;
+      return undefined;
+    },
+  );
 }

@@ -11,6 +11,8 @@ import { verifyRequests } from '../storage/request-store.ts';
 export function createStorageChecks(backend: StorageBackend, hasLease: boolean): DiagnosticCheck[] {
   const isDatabase = backend.location.startsWith('mysql://');
   const setting = isDatabase ? 'MOVEOUT_DATABASE_URL' : 'MOVEOUT_DATA_DIR';
+
+  // Every failure should name the setting to check.
   const explain = (error: unknown): never => {
     if (!(error instanceof StorageError) || error.message.includes(setting)) throw error;
     throw new CheckFailedError(`${error.message} Check ${setting}.`);
@@ -20,26 +22,29 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
     addressSettings: setting,
     run: () => run().catch(explain),
   });
+
+  const readCheck = createCheck(`Storage (${backend.location})`, async () => {
+    if (!isDatabase) return checkDirectory(backend, hasLease);
+    await backend.assertPrivileges?.();
+    return checkRecords(backend);
+  });
+
   const writeCheckName = 'Storage write test';
-  return [
-    createCheck(`Storage (${backend.location})`, async () => {
-      if (!isDatabase) return checkDirectory(backend, hasLease);
-      await backend.assertPrivileges?.();
-      return checkRecords(backend);
-    }),
-    hasLease
-      ? createCheck(writeCheckName, () => probeStorage(backend).then(() => ({ kind: 'passed' })))
-      : createSkippedCheck(
-          writeCheckName,
-          'Only the running Moveout may take the lease and write, so a permission may still be missing. Run /moveout doctor in Slack.',
-        ),
-    createSkippedCheck(
-      'Stored secrets and heartbeat',
-      "Not tried: decrypting stored secrets, and verifying the heartbeat's signature.",
-    ),
-  ];
+  const writeCheck = hasLease
+    ? createCheck(writeCheckName, () => probeStorage(backend).then(() => ({ kind: 'passed' })))
+    : createSkippedCheck(
+        writeCheckName,
+        'Only the running Moveout may take the lease and write, so a permission may still be missing. Run /moveout doctor in Slack.',
+      );
+
+  const untriedCheck = createSkippedCheck(
+    'Stored secrets and heartbeat',
+    "Not tried: decrypting stored secrets, and verifying the heartbeat's signature.",
+  );
+  return [readCheck, writeCheck, untriedCheck];
 }
 
+/** Checks a data directory's permissions and records, and warns about files that the service may be unable to use. */
 async function checkDirectory(backend: StorageBackend, hasLease: boolean): Promise<CheckOutcome> {
   await assertDirectoryAccess(backend.location);
   const outcome = await checkRecords(backend);
