@@ -58,7 +58,7 @@ export function createEngineContext(options: EngineOptions): {
     ...options.slackPorts,
     log,
     internalErrors,
-    ocps: ocpConnections.ocps.map((ocp) => interceptOcpCalls(options.callAsLeader, ocp)),
+    ocps: ocpConnections.ocps.map((client) => interceptOcpCalls(options.callAsLeader, client)),
     scheduler,
     clock,
     monotonicClock: systemMonotonicClock,

@@ -107,11 +107,11 @@ export function createHealthChecks(
       run: shareWhileRunning(() => assertNoStalledRequests(engine, damagedFiles)),
     },
     { name: 'internal errors', isCritical: true, run: () => assertNoInternalError(engine) },
-    ...engine.ocps.map((ocp) => ({
-      name: `ocp ${ocp.name}`,
+    ...engine.ocps.map((client) => ({
+      name: `ocp ${client.name}`,
       isCritical: false,
       // The cached list keeps health checks from adding many calls.
-      run: () => (ocp.recent ?? ocp).listClusters(),
+      run: () => (client.recent ?? client).listClusters(),
     })),
   ];
 }

@@ -74,7 +74,9 @@ async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
   const storage = isPersistent ? await connectStorage(config.data, config.key, slack.botToken) : undefined;
 
   // Practice mode is checked against the real OCPs, which its configuration makes read-only.
-  const ocps = config.ocps.map((ocp) => createOcpClient(ocp, { monotonicClock: systemMonotonicClock }).ocp);
+  const ocps = config.ocps.map(
+    (connection) => createOcpClient(connection, { monotonicClock: systemMonotonicClock }).ocp,
+  );
 
   const checks = createDiagnosticChecks({
     config,

@@ -28,7 +28,10 @@ export function findUnknownSettings(
   // A name is checked only if it has one of these prefixes, and is compared with the settings that share it.
   const namespaces = [
     { prefix: 'MOVEOUT_', names: settingNames },
-    ...ocpNames.map((ocp) => ({ prefix: getOcpSettingName(ocp, ''), names: listOcpSettingNames(ocp) })),
+    ...ocpNames.map((ocpName) => ({
+      prefix: getOcpSettingName(ocpName, ''),
+      names: listOcpSettingNames(ocpName),
+    })),
   ];
 
   return Object.keys(env).flatMap((name) => {

@@ -52,7 +52,7 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
   const hasSeveralOcps = ocps.length > 1;
   const { isPractice } = options.config;
 
-  const readChecks = ocps.map((ocp) => createReadCheck(ocp, () => checkReads(ocp, hasSeveralOcps)));
+  const readChecks = ocps.map((client) => createReadCheck(client, () => checkReads(client, hasSeveralOcps)));
   const checks = [...readChecks];
 
   if (hasSeveralOcps) {
@@ -66,11 +66,11 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
 
   // A single OCP takes no cluster over. Practice mode only reads the OCPs, and a precheck is a POST.
   if (hasSeveralOcps && !isPractice) {
-    const takeoverChecks = ocps.map((ocp, index) => ({
-      name: `Takeover permission in OCP ${ocp.name}`,
+    const takeoverChecks = ocps.map((client, index) => ({
+      name: `Takeover permission in OCP ${client.name}`,
       // Only this OCP's own reads must pass first.
       requires: readChecks.slice(index, index + 1),
-      run: () => checkTakeoverPermission(ocp),
+      run: () => checkTakeoverPermission(client),
     }));
     checks.push(...takeoverChecks);
   }
@@ -108,27 +108,27 @@ export async function logOcpProblems(
   log: Logger,
   shutdown: AbortSignal,
 ): Promise<void> {
-  const checks = ocps.map((ocp) =>
-    createReadCheck(ocp, () => ocp.listClusters().then(() => ({ kind: 'passed' }))),
+  const checks = ocps.map((client) =>
+    createReadCheck(client, () => client.listClusters().then(() => ({ kind: 'passed' }))),
   );
   const results = await runChecks(checks, formatError);
   if (!shutdown.aborted) logFailedChecks(results, log);
 }
 
-async function listManagedClusters(ocp: OcpClient): Promise<readonly ClusterSummary[]> {
-  return (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
+async function listManagedClusters(client: OcpClient): Promise<readonly ClusterSummary[]> {
+  return (await client.listClusters()).filter((cluster) => !isMovedOut(cluster));
 }
 
 /** Fails if a read that a migration needs does not work. Otherwise reports the OCP's version, with any warnings. */
-async function checkReads(ocp: OcpClient, hasSeveralOcps: boolean): Promise<CheckOutcome> {
+async function checkReads(client: OcpClient, hasSeveralOcps: boolean): Promise<CheckOutcome> {
   // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
-  const clusters = await listManagedClusters(ocp);
-  const problems = await findReadProblems(ocp);
+  const clusters = await listManagedClusters(client);
+  const problems = await findReadProblems(client);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
 
-  const version = await ocp.fetchVersion();
+  const version = await client.fetchVersion();
   const warnings = findVersionWarnings(version);
-  if (hasSeveralOcps) warnings.push(...(await fetchHostWarnings(ocp)));
+  if (hasSeveralOcps) warnings.push(...(await fetchHostWarnings(client)));
 
   const summary = `Version ${version}, ${formatCount(clusters.length, 'cluster')}.`;
   return { kind: warnings.length > 0 ? 'warning' : 'passed', message: [summary, ...warnings].join(' ') };
@@ -142,8 +142,8 @@ function findVersionWarnings(version: string): string[] {
 }
 
 /** Warns about what the OCP lacks for adding hosts during a takeover. */
-async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
-  const { credentials, types } = await ocp.fetchHostOptions();
+async function fetchHostWarnings(client: OcpClient): Promise<string[]> {
+  const { credentials, types } = await client.fetchHostOptions();
   const warnings: string[] = [];
   if (credentials?.length === 0) {
     warnings.push(
@@ -166,9 +166,9 @@ async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
  */
 async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOutcome> {
   const listings = await Promise.all(
-    ocps.map(async (ocp) => ({
-      setting: getOcpSettingName(ocp.name, 'URL'),
-      clusters: await listManagedClusters(ocp),
+    ocps.map(async (client) => ({
+      setting: getOcpSettingName(client.name, 'URL'),
+      clusters: await listManagedClusters(client),
     })),
   );
 
@@ -198,10 +198,10 @@ async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOu
 const DUMMY_TAKEOVER = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
 
 /** Tests the permission to take clusters over, by asking OCP to precheck a cluster that does not exist. */
-async function checkTakeoverPermission(ocp: OcpClient): Promise<CheckOutcome> {
+async function checkTakeoverPermission(client: OcpClient): Promise<CheckOutcome> {
   try {
     // Contacting a nonexistent cluster can be slow, so a timeout is not a failure.
-    const result = await pTimeout(ocp.precheckTakeover(DUMMY_TAKEOVER), {
+    const result = await pTimeout(client.precheckTakeover(DUMMY_TAKEOVER), {
       milliseconds: 4_000,
       message: false,
     });
@@ -233,7 +233,7 @@ async function checkTakeoverPermission(ocp: OcpClient): Promise<CheckOutcome> {
  *
  * @returns A message for each distinct problem.
  */
-export async function findReadProblems(ocp: OcpClient): Promise<readonly string[]> {
+export async function findReadProblems(client: OcpClient): Promise<readonly string[]> {
   const problems = new Set<string>();
 
   // A failed read becomes a problem and resolves to undefined, so that the other reads are still tried.
@@ -244,8 +244,11 @@ export async function findReadProblems(ocp: OcpClient): Promise<readonly string[
       return undefined;
     });
 
-  const clusters = (await tryRead(listManagedClusters(ocp))) ?? [];
-  const [hostOptions] = await Promise.all([tryRead(ocp.fetchHostOptions()), tryRead(ocp.fetchResources())]);
+  const clusters = (await tryRead(listManagedClusters(client))) ?? [];
+  const [hostOptions] = await Promise.all([
+    tryRead(client.fetchHostOptions()),
+    tryRead(client.fetchResources()),
+  ]);
   if (hostOptions !== undefined && hostOptions.credentials === undefined) {
     problems.add(
       "OCP did not list its SSH credentials. Check that Moveout's OCP user can read /api/v2/profiles/me/credentials.",
@@ -253,16 +256,16 @@ export async function findReadProblems(ocp: OcpClient): Promise<readonly string[
   }
 
   const probeCluster = async (id: number) => {
-    await tryRead(ocp.fetchCluster(id));
+    await tryRead(client.fetchCluster(id));
 
-    const tasks = (await tryRead(ocp.listTasks(id))) ?? [];
+    const tasks = (await tryRead(client.listTasks(id))) ?? [];
     if (tasks.some(({ state }) => state === 'unknown')) {
       problems.add(
         'OCP reported a task status that Moveout does not recognize (/api/v2/tasks/instances, status).',
       );
     }
 
-    const backups = await tryRead(ocp.fetchBackups(id));
+    const backups = await tryRead(client.fetchBackups(id));
     const parseError = backups?.parseError;
     if (parseError !== undefined) problems.add(`Moveout could not read a backup strategy: ${parseError}`);
   };
