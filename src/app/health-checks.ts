@@ -12,7 +12,7 @@ import { isTokenError, wrapSlackError } from '../slack/client/errors.ts';
 import { createInvalidTokenError } from '../slack/client/setup-advice.ts';
 import type { SlackClients } from '../slack/client/web-client.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
-import type { StorageHandle } from '../storage/storage.ts';
+import type { StorageHandle } from '../storage/storage-handle.ts';
 
 type MetricsRecorder = Pick<ReturnType<typeof createMetrics>, 'timeCall'>;
 

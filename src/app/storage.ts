@@ -9,8 +9,8 @@ import { withSignatures } from '../storage/backends/signing.ts';
 import { assertReadableFormat } from '../storage/format-version.ts';
 import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
 import { openRequestStore } from '../storage/request-store.ts';
-import type { StorageHandle } from '../storage/storage.ts';
 import { openStorage } from '../storage/storage.ts';
+import type { StorageHandle } from '../storage/storage-handle.ts';
 
 /** A storage backend that can be read, but not written until its lease is acquired. */
 export interface StorageConnection extends Pick<StorageHandle, 'lease' | 'close'> {

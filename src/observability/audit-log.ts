@@ -1,3 +1,4 @@
+import { uniq } from 'es-toolkit';
 import type { RequestEvent } from '../domain/events/events.ts';
 import type { Decision } from '../domain/request/decision-log.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
@@ -13,6 +14,8 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
   const { id, migrations, spec, decisions } = request;
   const write = (user: string, action: string, clusters: readonly string[], fields: LogFields = {}) =>
     log.info('decision', { request: id, user, action, clusters: clusters.join(', '), ...fields });
+
+  // The decision log has no entry for a submission or an automatic pause, so these come from the events.
   const allClusters = migrations.flatMap(({ clusters }) => clusters);
   for (const { type, actor } of events) {
     if (type === 'requested') {
@@ -21,6 +24,7 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
     if (type === 'paused' && actor === 'moveout') write(actor, 'pause', allClusters);
   }
 
+  // The decisions that these events have added are those after the request's previous event.
   const previousSeq = request.seq - events.length;
   for (const decision of decisions.filter(({ seq }) => seq > previousSeq)) {
     write(decision.by, decision.action, listCoveredClusters(decision, request), describeDecision(decision));
@@ -34,7 +38,7 @@ function listCoveredClusters(decision: Decision, { migrations }: MigrationReques
   const remaining = migrations
     .filter(({ outcome }) => outcome === undefined)
     .flatMap(({ clusters }) => clusters);
-  return [...new Set([...decision.clusters, ...remaining])];
+  return uniq([...decision.clusters, ...remaining]);
 }
 
 /**
@@ -43,9 +47,10 @@ function listCoveredClusters(decision: Decision, { migrations }: MigrationReques
  * A typed reason is left out, because it may contain a secret that was pasted by mistake.
  */
 function describeDecision(decision: Decision): LogFields {
-  const followUps = decision.followUps?.map(({ kind, proxy = '', cluster = proxy, scope = '' }) =>
-    `${kind} ${cluster} ${scope}`.trim(),
-  );
+  const followUps = decision.followUps?.map(({ kind, cluster, proxy, scope = '' }) => {
+    const subject = cluster ?? proxy ?? '';
+    return `${kind} ${subject} ${scope}`.trim();
+  });
   const skipped = decision.skipped?.map(({ name, host }) =>
     host === undefined ? name : `${name} (${host})`,
   );

@@ -39,7 +39,7 @@ export function createLogger(
   level: LogLevel,
   write: (line: string) => void,
   secrets: readonly string[] = [],
-) {
+): Logger {
   const mask = createMasker(secrets);
   const pinoLogger = pino(
     {
@@ -51,14 +51,17 @@ export function createLogger(
     },
     { write },
   );
+
   const createMethod =
     (methodLevel: LogLevel): Logger[LogLevel] =>
     (message, fields = {}) => {
       if (!pinoLogger.isLevelEnabled(methodLevel)) return;
+
       const stack = typeof fields.stack === 'string' ? mapStack(fields.stack) : undefined;
       const request = fields.request ?? currentRequestId.getStore();
       pinoLogger[methodLevel]({ message: mask(message), ...maskFields({ ...fields, stack, request }, mask) });
     };
+
   return {
     debug: createMethod('debug'),
     info: createMethod('info'),
@@ -67,6 +70,7 @@ export function createLogger(
   };
 }
 
+/** Masks the secrets in the names and values of fields. Pino itself replaces the values of {@link SECRET_FIELDS}. */
 function maskFields(fields: LogFields, mask: (text: string) => string): LogFields {
   const entries = Object.entries(fields).map(([name, value]) => {
     if (STRUCTURAL_FIELDS.includes(name) || SECRET_FIELDS.includes(name)) return [name, value];

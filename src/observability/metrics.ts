@@ -40,10 +40,20 @@ const STATUS_GAUGES = [
   },
 ];
 
+/** The Prometheus metrics of this process. */
+export interface Metrics {
+  readonly registry: Registry;
+  /** Makes a call to Slack or an OCP, and records its duration and whether it has succeeded. */
+  timeCall<T>(service: string, call: string, send: () => Promise<T>): Promise<T>;
+  /** Renders all metrics. Without a report the gauges have no values, so a standby never reports a misleading zero. */
+  render(report: StatusReport | undefined): Promise<string>;
+}
+
 /** Creates a registry with the default process metrics, and functions that record Moveout's own. */
-export function createMetrics() {
+export function createMetrics(): Metrics {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
+
   const callDurations = new Histogram({
     name: 'moveout_call_seconds',
     help: 'Calls to Slack and to each OCP.',
@@ -60,6 +70,7 @@ export function createMetrics() {
     help: '1 if stored records were skipped, so that the other gauges may be too low.',
     registers: [registry],
   });
+
   return {
     registry,
     timeCall<T>(service: string, call: string, send: () => Promise<T>): Promise<T> {
@@ -72,16 +83,19 @@ export function createMetrics() {
       );
       return response;
     },
-    /** Renders all metrics. Without a report the gauges have no values, so a standby never reports a misleading zero. */
+
     render(report: StatusReport | undefined): Promise<string> {
       for (const { gauge, count } of gauges) {
         gauge.reset();
-        for (const [value, total] of Object.entries(report ? count(report) : {})) {
+        if (report === undefined) continue;
+
+        for (const [value, total] of Object.entries(count(report))) {
           gauge.labels(value).set(total);
         }
       }
+
       if (report === undefined) incomplete.remove();
-      else incomplete.set(Number(report.hasSkippedRecords));
+      else incomplete.set(report.hasSkippedRecords ? 1 : 0);
       return registry.metrics();
     },
   };

@@ -30,6 +30,12 @@ interface MonitorServerOptions {
   renderMetrics(report: StatusReport | undefined): Promise<string>;
 }
 
+interface MonitorServer {
+  /** The server's address, with the port that was actually bound. */
+  readonly url: string;
+  close(): Promise<void>;
+}
+
 interface MonitorResponse {
   readonly status: number;
   readonly body: string;
@@ -43,8 +49,9 @@ const PATHS = ['/livez', '/healthz', '/status', '/metrics'];
  *
  * @throws {SetupError} If it cannot listen on the address.
  */
-export async function startMonitorServer(options: MonitorServerOptions) {
+export async function startMonitorServer(options: MonitorServerOptions): Promise<MonitorServer> {
   const { host, port, monitorCacheMs } = options;
+
   // Failures are cached too, so that no number of requests adds to the load on the storage.
   const loadCached = cacheByKey(monitorCacheMs, (path) =>
     loadResponse(options, path).catch((error: unknown): MonitorResponse => {
@@ -52,6 +59,7 @@ export async function startMonitorServer(options: MonitorServerOptions) {
       return { status: 500, body: 'failed\n' };
     }),
   );
+
   const server = createServer((request, response) => {
     // Unknown paths share one key, which bounds the cache.
     const path = PATHS.find((known) => known === request.url?.split('?')[0]) ?? '';
@@ -61,12 +69,15 @@ export async function startMonitorServer(options: MonitorServerOptions) {
   });
   // Pipelined requests would pile up in memory behind a slow response.
   server.maxRequestsPerSocket = 1;
+
   // Without a host, Node.js listens on `::` for IPv6 and IPv4, or on 0.0.0.0 if the kernel has no IPv6.
   server.listen(port, host === '::' ? undefined : host);
   const urlHost = isIPv6(host) ? `[${host}]` : host;
   await once(server, 'listening').catch((error: unknown) => {
     throw createListenError(`${urlHost}:${port}`, error);
   });
+
+  // For port 0, the system has picked a free one.
   const address = server.address();
   const boundPort = typeof address === 'object' && address !== null ? address.port : port;
   return {
@@ -81,17 +92,23 @@ export async function startMonitorServer(options: MonitorServerOptions) {
 async function loadResponse(options: MonitorServerOptions, path: string): Promise<MonitorResponse> {
   // Probes use this path. A failing OCP or migration must not restart the process, which is needed most then.
   if (path === '/livez') return { status: 200, body: 'alive\n' };
+
   if (path === '/metrics') {
     const body = await options.renderMetrics(await options.loadReport());
     return { status: 200, body, contentType: prometheusContentType };
   }
+
   if (path === '/status') {
     const report = await options.loadReport();
     return report === undefined ? toJsonResponse(503, { error: 'not-leader' }) : toJsonResponse(200, report);
   }
-  if (path !== '/healthz') return { status: 404, body: 'GET /livez, /healthz, /status or /metrics\n' };
-  const health = await runHealthChecks(options);
-  return toJsonResponse(health.status === 'failing' ? 503 : 200, health);
+
+  if (path === '/healthz') {
+    const health = await runHealthChecks(options);
+    return toJsonResponse(health.status === 'failing' ? 503 : 200, health);
+  }
+
+  return { status: 404, body: 'GET /livez, /healthz, /status or /metrics\n' };
 }
 
 function toJsonResponse(status: number, body: object): MonitorResponse {
@@ -103,6 +120,7 @@ async function runHealthChecks(options: MonitorServerOptions) {
   const isLeader = options.isLeader();
   const faults: Record<string, string> = {};
   let isFailing = false;
+
   const runCheck = async ({ name, isCritical, run }: HealthCheck) => {
     try {
       await pTimeout(run(), {
@@ -110,13 +128,15 @@ async function runHealthChecks(options: MonitorServerOptions) {
         message: new CheckFailedError('No response within 2 seconds.'),
       });
     } catch (error) {
+      // A bug's message goes only to the log. A bug also fails the whole response, even in a check that is not critical.
       const isInternal = !(error instanceof OperationalError);
       if (isInternal) options.onInternalError(error);
       faults[name] = isInternal ? 'An internal error occurred. Check the log.' : formatError(error);
-      isFailing ||= isCritical || isInternal;
+      if (isCritical || isInternal) isFailing = true;
     }
   };
   await Promise.all(options.checks.map(runCheck));
+
   if (isFailing) return { status: 'failing', faults };
   if (Object.keys(faults).length > 0) return { status: 'degraded', faults };
   return { status: isLeader ? 'ok' : 'waiting', faults };

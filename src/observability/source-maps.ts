@@ -19,8 +19,11 @@ const parsedMaps = new Map<string, WeakRef<SourceMap>>();
 export function mapStack(stack: string): string {
   return stack.replace(STACK_LOCATION_PATTERN, (location, url: string, line: string, column: string) => {
     if (!url.startsWith(BUNDLE_DIRECTORY)) return location;
+
+    // A stack counts lines and columns from one, and a source map from zero.
     const entry = loadSourceMap(url)?.findEntry(Number(line) - 1, Number(column) - 1);
     if (entry === undefined || !('originalSource' in entry)) return location;
+
     const file = entry.originalSource.replace(/^(\.\.\/)+/, '');
     return `${file}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
   });

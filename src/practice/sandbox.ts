@@ -10,14 +10,14 @@ import { createOcpHttpClient, type OcpHttpClient } from '../ocp/http/http-client
 import { fetchAllPages } from '../ocp/pagination.ts';
 import { withClusterNormalizer, withHostNormalizer } from '../ocp/schemas.ts';
 import { describeError, OperationalError, SetupError } from '../ports/errors.ts';
-import { OcpError } from '../ports/ocp-client.ts';
+import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 import type { Clock, Logger } from '../ports/runtime.ts';
 import { type OcpBackend, openOcpBackend } from '../simulators/ocp/backend.ts';
 import {
   CREDENTIAL_EXPORT_PATH,
   formatDecryptionInstructions,
 } from '../simulators/ocp/operations/credentials.ts';
-import { createPanelFactory } from '../simulators/ocp/panel-source.ts';
+import { createPanelFactory, type OcpPanelFactory } from '../simulators/ocp/panel-source.ts';
 import { routeOcpRequest } from '../simulators/ocp/server/routes.ts';
 import { createInProcessTransport } from '../simulators/ocp/simulator.ts';
 import type { Inventory } from '../simulators/ocp/state/inventory.ts';
@@ -41,27 +41,43 @@ export interface SandboxOptions {
   readonly onCall: (call: OcpCallLogEntry) => void;
 }
 
+/** The running sandboxes of all configured OCPs. */
+interface Sandboxes {
+  readonly ocps: readonly OcpClient[];
+  stop(): Promise<void>;
+  /** Creates the panel in which the Slack simulator shows the sandboxes. */
+  readonly createPanel: OcpPanelFactory;
+}
+
 /**
  * Creates a sandbox for each OCP, and returns clients for the sandboxes.
  *
  * @throws {SetupError} If the clusters or hosts of an OCP cannot be read.
  */
-export async function openSandboxes(connections: readonly OcpConnection[], options: SandboxOptions) {
+export async function openSandboxes(
+  connections: readonly OcpConnection[],
+  options: SandboxOptions,
+): Promise<Sandboxes> {
+  // The sandboxes are each other's peers. They share this list, which can be filled only once all of them exist.
   const backends: OcpBackend[] = [];
   const sandboxes = await Promise.all(
     connections.map((connection) => openSandbox(connection, options, backends)),
   );
-  backends.push(...sandboxes.map(({ copy: backend }) => backend));
+  backends.push(...sandboxes.map(({ backend }) => backend));
+
   return {
-    ocps: sandboxes.map(({ ocp }) => ocp),
-    stop: async () => void (await Promise.all(sandboxes.map(({ stop }) => stop()))),
+    ocps: sandboxes.map(({ client }) => client),
+    async stop() {
+      await Promise.all(sandboxes.map(({ stop }) => stop()));
+    },
     createPanel: createPanelFactory(
       'practice',
-      sandboxes.map(({ copy: backend, description }) => ({ backend, description })),
+      sandboxes.map(({ backend, description }) => ({ backend, description })),
     ),
   };
 }
 
+/** Copies one OCP into a simulator, and creates a client whose writes reach only that copy. */
 async function openSandbox(
   connection: OcpConnection,
   { subtaskDurationMs, clock, monotonicClock, log, onCall }: SandboxOptions,
@@ -69,6 +85,8 @@ async function openSandbox(
 ) {
   const realOcp = createOcpHttpClient(connection, { monotonicClock, onCall });
   const name = `practice-${connection.name}`;
+
+  // The simulator starts with the real OCP's clusters, hosts and OBProxies, and keeps its state in memory.
   const onWriteError = (error: unknown) =>
     log.error(`the practice copy of OCP ${connection.name} could not save its state`, describeError(error));
   const backend: OcpBackend = await openOcpBackend({
@@ -76,7 +94,7 @@ async function openSandbox(
     file: name,
     adapter: new Memory<unknown>(),
     clock,
-    subtaskDurationMs: subtaskDurationMs,
+    subtaskDurationMs,
     onWriteError,
     inventory: () =>
       fetchInventory(realOcp, log).catch((error: unknown) => {
@@ -84,6 +102,8 @@ async function openSandbox(
       }),
     getPeers: () => backends.filter((other) => other !== backend),
   });
+
+  // A read may fetch details from the real OCP. A write is only logged, and the simulator then carries it out.
   const readThrough = createReadThrough(realOcp, backend);
   const transport = createInProcessTransport(backend, async (call) => {
     if (call.method === 'GET') return readThrough(call);
@@ -93,13 +113,14 @@ async function openSandbox(
     });
     return simulateCredentialExport(backend, connection, call);
   });
+
   return {
-    ocp: {
+    client: {
       ...createOcpClient({ ...connection, name }, { monotonicClock, transport }).ocp,
       notice: 'Practice mode: no real cluster is changed, and any password is accepted.',
       formatImportInstructions: async (fileName: string) => formatDecryptionInstructions(fileName),
     },
-    copy: backend,
+    backend,
     description: `a copy of OCP ${connection.name}`,
     async stop() {
       await backend.stop();
@@ -115,10 +136,12 @@ async function simulateCredentialExport(
   { path, query, body }: OcpHttpRequest,
 ) {
   if (credentialExport === 'console') return undefined;
+
   const matchesRequest = (candidate: SimulatedCluster) =>
     isDeepStrictEqual(resolveExportEndpoint(credentialExport.path, candidate), { path, query });
   const cluster = backend.state().clusters.find(matchesRequest);
   if (cluster === undefined) return undefined;
+
   const simulatorQuery = new URLSearchParams({ clusterId: String(cluster.id) });
   return routeOcpRequest('POST', CREDENTIAL_EXPORT_PATH, { backend, query: simulatorQuery, body });
 }
@@ -143,6 +166,7 @@ async function fetchInventory(realOcp: OcpHttpClient, log: Logger): Promise<Inve
     '/api/v2/ob/clusters',
     withClusterNormalizer(simulatedClusterSchema),
   );
+
   const [hosts, proxyClusters] = await Promise.all([
     fetchAllPages(realOcp, '/api/v2/compute/hosts', withHostNormalizer(simulatedHostSchema)),
     fetchAllPages(realOcp, '/api/v2/obproxy/clusters', simulatedProxyClusterSchema).catch(
@@ -155,6 +179,8 @@ async function fetchInventory(realOcp: OcpHttpClient, log: Logger): Promise<Inve
       },
     ),
   ]);
+
+  // The sandbox gives whatever it adds a higher ID than any that was copied.
   const ids = [...clusters, ...hosts, ...proxyClusters].map(({ id }) => id);
   return {
     clusters: clusters.map((cluster) => ({ ...cluster, tenants: undefined })),

@@ -11,6 +11,8 @@ import type { PasswordProvider } from '../ports/runtime.ts';
 const MAX_CONCURRENT_COMMANDS = 4;
 /** Long enough for a user to fill in the form. */
 const PREFETCH_TTL_MS = 10 * 60_000;
+/** A command that prints more characters than this is killed. */
+const MAX_OUTPUT_LENGTH = 65_536;
 const HAS_PROCESS_GROUPS = process.platform !== 'win32';
 
 /**
@@ -30,22 +32,26 @@ export function createPasswordCommand(
 
   async function fetchPassword(args: readonly string[]): Promise<string> {
     try {
-      const [password = ''] = (await runCommand(program, args, getEnv(), timeoutMs)).split(/\r?\n/);
+      const output = await runCommand(program, args, getEnv(), timeoutMs);
+      const [password = ''] = output.split(/\r?\n/);
       if (password === '') throw new Error('its first line is empty');
       return password;
     } catch (error) {
-      const [ocp, name, obClusterId, user] = args;
-      const summary = `${program} did not return the ${user} password for ${name}:${obClusterId} in OCP ${ocp}`;
+      const [ocpName, name, obClusterId, user] = args;
+      const summary = `${program} did not return the ${user} password for ${name}:${obClusterId} in OCP ${ocpName}`;
       throw new PreconditionError(`${summary}: ${formatError(error)}.`);
     }
   }
 
-  return (ocp, { name, obClusterId }, user, isPrefetch = false) => {
-    const args = [ocp, name, String(obClusterId), user];
+  return (ocpName, { name, obClusterId }, user, isPrefetch = false) => {
+    const args = [ocpName, name, String(obClusterId), user];
     const cacheKey = args.join(' ');
     const evict = () => prefetched.delete(cacheKey);
+
+    // A prefetched password is used only once, so that a later call sees a password that has changed.
     const password = prefetched.get(cacheKey) ?? queue.add(() => fetchPassword(args));
     evict();
+
     if (isPrefetch) {
       prefetched.set(cacheKey, password);
       // The caller receives the error. This handler only keeps it out of the cache.
@@ -61,7 +67,7 @@ async function runCommand(
   program: string,
   args: readonly string[],
   env: NodeJS.ProcessEnv,
-  milliseconds: number,
+  timeoutMs: number,
 ): Promise<string> {
   const child = spawn(program, args, {
     // This gives the child its own process group, so that its descendants can be killed with it.
@@ -69,14 +75,16 @@ async function runCommand(
     env,
     stdio: ['ignore', 'pipe', 'ignore'],
   });
+
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     output += text;
-    if (output.length > 65_536) killCommand(child);
+    if (output.length > MAX_OUTPUT_LENGTH) killCommand(child);
   });
-  const message = `it took longer than ${milliseconds / 1_000} s`;
+
+  const message = `it took longer than ${timeoutMs / 1_000} s`;
   try {
-    const [code, signal] = await pTimeout(once(child, 'close'), { milliseconds, message });
+    const [code, signal] = await pTimeout(once(child, 'close'), { milliseconds: timeoutMs, message });
     if (code !== 0) throw new Error(`it exited with ${signal ?? `code ${code}`}`);
     return output;
   } catch (error) {

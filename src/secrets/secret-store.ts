@@ -3,7 +3,9 @@ import { hkdfSync } from 'node:crypto';
 import type { SecretStore, StorageBackend } from '../ports/storage.ts';
 
 /** Loads the encryption library on first use. */
-export const loadAge = () => import('age-encryption');
+export function loadAge(): Promise<typeof import('age-encryption')> {
+  return import('age-encryption');
+}
 
 /**
  * Creates a store that encrypts each value with age.
@@ -15,6 +17,7 @@ export function createSecretStore(backend: StorageBackend, secret: string): Secr
   /** Each ID has its own passphrase, so a file that is copied to another ID cannot be decrypted. */
   const derivePassphrase = (id: string) =>
     Buffer.from(hkdfSync('sha256', secret, '', `moveout ${id}`, 32)).toString('hex');
+
   return {
     async put(id, value) {
       const { Encrypter } = await loadAge();
@@ -24,15 +27,18 @@ export function createSecretStore(backend: StorageBackend, secret: string): Secr
       encrypter.setScryptWorkFactor(1);
       await backend.write(getPath(id), await encrypter.encrypt(value));
     },
+
     async get(id) {
       const ciphertext = await backend.read(getPath(id));
       if (ciphertext === undefined) return undefined;
+
       const { Decrypter } = await loadAge();
       const decrypter = new Decrypter();
       decrypter.addPassphrase(derivePassphrase(id));
       // The library throws untyped errors for a wrong key and for damaged data. Callers ask for the secret again.
       return decrypter.decrypt(ciphertext, 'text').catch(() => undefined);
     },
+
     delete: (id) => backend.remove(getPath(id)),
     listIds: () => backend.list('sealed'),
   };

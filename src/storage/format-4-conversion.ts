@@ -128,6 +128,7 @@ export function convertFormat4(
   const { id, events: oldEvents, cursor } = oldRecordSchema.parse(record);
   const [requested, ...laterEvents] = oldEvents;
 
+  // The first event holds the spec.
   let event: RequestEvent = eventSchema.parse({ ...requested, spec: convertSpec(requested.spec) });
   const events = [event];
   let replay: Replay = {
@@ -137,6 +138,8 @@ export function convertFormat4(
     oldClosedFollowUps: [],
   };
 
+  // Some conversions depend on the state of the request, so each event is applied before the next is converted.
+  // Most types of event have not changed, and are only validated.
   for (const oldEvent of laterEvents) {
     const hasChanged = changedEventSchema.options.some(({ shape }) => shape.type.value === oldEvent.type);
     const changed = hasChanged ? changedEventSchema.parse(oldEvent) : undefined;
@@ -145,6 +148,7 @@ export function convertFormat4(
     replay = replayEvent(replay, event, changed);
   }
 
+  // The log ends with the events of the upgrade, a millisecond after the last one.
   // The thread tells pauses apart by their times, so a new one must not share that of the last event.
   const at = new Date(Date.parse(event.at) + 1).toISOString();
   for (const migration of listObsoleteStalls(replay.request)) {
@@ -160,6 +164,7 @@ export function convertFormat4(
   return { id, events, cursor: convertCursor(cursor, replay) };
 }
 
+/** Converts a spec's first backups, which were listed by tenant, and marks a request that has an OBProxy. */
 function convertSpec(spec: OldSpec): unknown {
   const migrations = spec.migrations.map((clusters) =>
     clusters.map((cluster) => {
@@ -169,14 +174,18 @@ function convertSpec(spec: OldSpec): unknown {
   );
 
   // 4.0.0 recorded no OBProxy's servers, so its takeover remains for a user to confirm.
-  const hasLinkedProxy = spec.migrations.flat().some((cluster) => listLinkedProxies([cluster])?.length);
-  if (hasLinkedProxy || spec.connectionMode === 'proxy') {
+  const linkedProxies = spec.migrations.flat().flatMap((cluster) => listLinkedProxies([cluster]) ?? []);
+  if (linkedProxies.length > 0 || spec.connectionMode === 'proxy') {
     return { ...spec, migrations, hasUnwatchedProxy: true };
   }
   return { ...spec, migrations };
 }
 
-/** @param request The request before the event. */
+/**
+ * Converts an event whose format has changed. The caller validates the result.
+ *
+ * @param request The request before the event.
+ */
 function convertEvent(event: ChangedEvent, request: MigrationRequest): unknown {
   switch (event.type) {
     case 'strategy-updated': {
@@ -242,6 +251,7 @@ function listObsoleteStalls({ migrations }: MigrationRequest): number[] {
   });
 }
 
+/** Converts the check of a cluster, in which each strategy's state also said how far its first backup had got. */
 function convertCheck(cluster: string, check: OldCheck, request: MigrationRequest): unknown {
   const backups: Record<string, StrategyState> = {};
   for (const [scope, kind] of Object.entries(check.backups)) {
@@ -258,6 +268,7 @@ function convertCheck(cluster: string, check: OldCheck, request: MigrationReques
   return areAllOn ? { ...check, backups, needsFirstBackup: false } : { ...check, backups };
 }
 
+/** Converts a strategy's state. 4.0.0 had one state for every missing strategy, so the stored attempts supply the reason. */
 function convertState(backup: OldBackup, request: MigrationRequest): StrategyState {
   const { kind, cluster, scope } = backup;
   if (isUnfinishedFirstBackup(kind)) return { kind: 'on' };
@@ -326,16 +337,19 @@ function replayEvent(before: Replay, event: RequestEvent, oldEvent: ChangedEvent
   const after = { ...replayFollowUps(before, oldEvent), request: applyEvent(before.request, event) };
   if (event.type === 'resumed') return { ...after, resultPausedAt: undefined };
 
+  // A result paused the request only if it was not paused for one already, and a migration had yet to start.
   const isResult = event.type === 'ended' || event.type === 'cluster-checked';
   if (!isResult || after.resultPausedAt !== undefined || !after.request.migrations.some(isPending)) {
     return after;
   }
 
+  // The pause began with the event that added a result that no one had approved.
   const knownKeys = listResultKeys(before);
   const isWorse = listResultKeys(after).some((key) => !knownKeys.includes(key));
   return isWorse ? { ...after, resultPausedAt: event.at } : after;
 }
 
+/** Keeps track of each cluster's latest check and of the closed follow-ups, as 4.0.0 did. */
 function replayFollowUps(replay: Replay, event: ChangedEvent | undefined): Replay {
   if (event?.type === 'follow-ups-closed') {
     return { ...replay, oldClosedFollowUps: [...replay.oldClosedFollowUps, ...event.followUps] };
@@ -357,6 +371,7 @@ function listResultKeys(replay: Replay): string[] {
   return [...locationKeys, ...backupKeys];
 }
 
+/** Lists the strategies of migrated clusters that had definitely failed, and that no one had waived. */
 function listUnapprovedBackups(replay: Replay): OldBackup[] {
   return listOpenBackups(replay).filter((backup) => {
     if (backup.kind === 'backup-pending' || backup.kind === 'backups-unknown') return false;
@@ -380,8 +395,11 @@ function listOpenBackups({ oldChecks, oldClosedFollowUps }: Replay): OldBackup[]
   return backups;
 }
 
+/** Whether 4.0.0 accepted that a strategy or its first backup was missing. */
 function wasWaived({ request, oldSpec }: Replay, backup: OldBackup): boolean {
   const { kind, cluster, scope } = backup;
+
+  // The approved spec listed this first backup, and did not ask Moveout to start it.
   if (kind === 'first-backup' && !oldSpec.startsFirstBackups) {
     const clusterSpec = oldSpec.migrations.flat().find((candidate) => getClusterKey(candidate) === cluster);
     if (clusterSpec?.backups.firstBackups.includes(scope)) return true;

@@ -27,6 +27,11 @@ export async function hasData(backend: StorageBackend): Promise<boolean> {
   return (await loadVersion(backend)) !== undefined;
 }
 
+/**
+ * Reads the `version` file; `undefined` if the storage is empty.
+ *
+ * @throws {SetupError} If the data is in a format that this version cannot read.
+ */
 async function loadVersion(backend: StorageBackend): Promise<string | undefined> {
   const version = (await backend.read(VERSION_FILE).catch(ignoreMissingTable))?.toString().trim();
   if (version === undefined || READABLE_VERSIONS.includes(version)) return version;
@@ -60,8 +65,8 @@ export async function assertReadableFormat(backend: StorageBackend): Promise<voi
 }
 
 /**
- * Brings the storage to the current format, or continues to after an interruption. The leader calls this before its
- * first write.
+ * Brings the storage to the current format, or resumes a conversion that was interrupted. The leader calls this
+ * before its first write.
  *
  * @param rewriteRecords Writes every intact record in the current format. It must be safe to repeat.
  * @throws {SetupError} If this version cannot read the data, or lacks the key to convert it.
@@ -73,6 +78,7 @@ export async function ensureCurrentFormat(
   const version = await loadVersion(backend);
   if (version === String(FORMAT_VERSION)) return;
 
+  // Empty storage has nothing to convert.
   if (version !== undefined) {
     await assertConvertible(backend);
 
@@ -80,6 +86,7 @@ export async function ensureCurrentFormat(
     await backend.write(VERSION_FILE, PARTLY_CONVERTED);
     await rewriteRecords();
   }
+
   await backend.write(VERSION_FILE, String(FORMAT_VERSION));
 }
 

@@ -52,14 +52,26 @@ export interface LeaseOptions {
   readonly ttlSeconds: number;
 }
 
-/**
- * Creates a leader lease. `acquire` waits until this process is the leader, and then renews the lease in the
- * background. It throws a {@link SetupError} if a running leader uses a different key or bot token.
- */
-export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOptions) {
+/** This process's claim to be the leader, which is the only process that may write to the storage. */
+export interface Lease {
+  /**
+   * Waits until this process is the leader, and then renews the lease in the background.
+   *
+   * @throws {SetupError} If a running leader uses a different key or bot token.
+   */
+  acquire(callbacks: LeaseCallbacks): Promise<void>;
+  /** Whether this process holds the lease, and it cannot have expired yet. */
+  isHeld(): boolean;
+  /** Releases the lease, or cancels a pending `acquire`. It is safe to call more than once. */
+  release(): Promise<void>;
+}
+
+/** Creates a {@link Lease} on a backend's lease record. Nothing is read or written until `acquire` is called. */
+export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOptions): Lease {
   const shutdown = new AbortController();
   const { signal } = shutdown;
   const renewalIntervalMs = (ttlSeconds * 1_000) / RENEWALS_PER_TTL;
+
   // Times are seconds of system uptime, which keeps counting while the machine is suspended.
   let renewedAt = Number.NEGATIVE_INFINITY;
   let lastHolder: LeaseHolder | undefined;
@@ -73,6 +85,9 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
     await beforeAttempt?.();
     const startedAt = uptime();
     const holder = await store.readHolder();
+
+    // A record that has changed since the last attempt shows that its holder is running, and restarts the expiry timer.
+    // The first read shows no such thing: that record may be left over from a process with an earlier key.
     if (holder?.renewal !== lastHolder?.renewal) {
       const isHolderAlive = lastHolder !== undefined && holder?.mark !== undefined;
       if (isHolderAlive && holder.mark !== mark) {
@@ -83,54 +98,72 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
       holderChangedAt = uptime();
     }
     lastHolder = holder;
+
+    // The lease is free if no one holds it, or if its holder has not renewed it for a whole TTL.
     const isFree = holder === undefined || startedAt - holderChangedAt >= ttlSeconds;
     if (!isFree || !(await store.tryAcquire())) return LEASE_HELD_REASON;
+
     renewedAt = startedAt;
     return undefined;
   }
 
   async function acquire(callbacks: LeaseCallbacks): Promise<void> {
-    for (let lastReason = ''; ; await sleep(POLL_INTERVAL_MS, undefined, { signal })) {
+    let lastReason = '';
+    while (true) {
+      // An outage of the storage is one more reason to wait.
       let isOutage = false;
       const reason = await attemptAcquire(callbacks).catch((error: unknown) => {
         if (!(error instanceof StorageUnavailableError)) throw error;
+
         // The holder could not renew during the outage either, so the expiry timer restarts.
         lastHolder = undefined;
         isOutage = true;
         return error.message;
       });
-      if (reason === undefined) return void renewPeriodically(callbacks);
+
+      // This process is the leader now. The renewals continue in the background.
+      if (reason === undefined) {
+        void renewPeriodically(callbacks);
+        return;
+      }
+
       if (reason !== lastReason) callbacks.onWaiting(reason, isOutage);
       lastReason = reason;
+      await sleep(POLL_INTERVAL_MS, undefined, { signal });
     }
   }
 
+  /** Renews the lease until it is released, or until a renewal finds that another process has taken it. */
   async function renewPeriodically({ onLost }: LeaseCallbacks): Promise<void> {
-    for (;;) {
+    while (true) {
       // The sleep rejects only when it is aborted, which the next line handles.
       await sleep(renewalIntervalMs, undefined, { ref: false, signal }).catch(() => undefined);
       if (signal.aborted) return;
+
+      // After a storage error, the result is `undefined`, and the next round tries again. The lease is not given up,
+      // because other processes may be unable to take it as well.
       const startedAt = uptime();
-      // A storage error is retried, because other processes may be unable to take the lease as well.
       const isRenewed = await store
         .renew()
         .catch((error: unknown) => (isSystemError(error) ? undefined : ignoreOperationalError(error)));
       if (isRenewed) renewedAt = startedAt;
+
       // A lease that this process has released meanwhile does not count as lost.
-      if (isRenewed !== false || signal.aborted) continue;
-      shutdown.abort();
-      return onLost();
+      const isLost = isRenewed === false && !signal.aborted;
+      if (isLost) {
+        shutdown.abort();
+        return onLost();
+      }
     }
   }
 
   return {
     acquire,
-    /** Whether this process holds the lease, and it cannot have expired yet. */
     isHeld: () => !signal.aborted && uptime() - renewedAt < ttlSeconds * (1 - CLOCK_DRIFT_MARGIN),
-    /** Releases the lease, or cancels a pending `acquire`. It is safe to call more than once. */
     async release() {
       shutdown.abort();
-      if (renewedAt > Number.NEGATIVE_INFINITY) await store.release();
+      const wasAcquired = renewedAt > Number.NEGATIVE_INFINITY;
+      if (wasAcquired) await store.release();
     },
   };
 }

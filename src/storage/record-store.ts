@@ -24,16 +24,26 @@ export interface RecordFormat<T> {
   readonly cache?: Map<string, { readonly text: string; readonly record: T }>;
 }
 
-/**
- * Creates the store for one type of record. Each read and write has its own `Low`, because lowdb holds new data
- * before it is written, and no reader may see that.
- */
-export function createRecordStore<T>(backend: StorageBackend, format: RecordFormat<T>) {
+/** The files of one type of record. Paths are relative to the storage's root, such as `active/MO-7K2Q9X.json`. */
+interface RecordStore<T> {
   /**
    * Resolves to `undefined` if the file does not exist.
    *
    * @throws {DamagedRecordError} If it is invalid, has a bad signature, or has an ID that does not match its name.
    */
+  read(path: string): Promise<T | undefined>;
+  /** Yields the records in a folder in descending order of name. Unreadable ones go to `onDamaged` instead. */
+  list(folder: string, onDamaged: DamagedRecordHandler): AsyncGenerator<T>;
+  write(path: string, record: T): Promise<void>;
+  /** Writes a folder's records again, in the current format. One that is unreadable or badly signed is left as it is. */
+  rewrite(folder: string): Promise<void>;
+}
+
+/**
+ * Creates the store for one type of record. Each read and write has its own `Low`, because lowdb holds new data
+ * before it is written, and no reader may see that.
+ */
+export function createRecordStore<T>(backend: StorageBackend, format: RecordFormat<T>): RecordStore<T> {
   async function read(path: string): Promise<T | undefined> {
     const database = new Low<T | null>(createAdapter(backend, path, format), null);
     await database.read().catch((error: unknown) => {
@@ -42,12 +52,10 @@ export function createRecordStore<T>(backend: StorageBackend, format: RecordForm
     return database.data ?? undefined;
   }
 
-  /** Yields the records in a folder in descending order of name. Unreadable ones go to `onDamaged` instead. */
   async function* list(folder: string, onDamaged: DamagedRecordHandler): AsyncGenerator<T> {
     for await (const { record } of listWithPaths(folder, onDamaged)) yield record;
   }
 
-  /** Writes a folder's records again, in the current format. One that is unreadable or badly signed is left as it is. */
   async function rewrite(folder: string): Promise<void> {
     for await (const { path, record } of listWithPaths(folder)) await write(path, record);
   }
@@ -58,6 +66,7 @@ export function createRecordStore<T>(backend: StorageBackend, format: RecordForm
         const record = await read(path);
         if (record !== undefined) yield { path, record };
       } catch (error) {
+        // If the storage is down or a write is in doubt, the file is not known to be damaged, and must not be skipped.
         if (error instanceof StorageUnavailableError || error instanceof WriteOutcomeUnknownError) {
           throw error;
         }
@@ -76,17 +85,22 @@ function createAdapter<T>(backend: StorageBackend, path: string, { schema, toJso
     async read(): Promise<T | null> {
       const text = (await backend.read(path))?.toString();
       if (text === undefined) return null;
-      const known = cache?.get(path);
-      if (known?.text === text) return known.record;
+
+      const cached = cache?.get(path);
+      if (cached?.text === text) return cached.record;
+
+      // A file's name ends with the ID of its record. One that was copied to another name counts as damaged.
       const record = schema.parse(JSON.parse(text));
       if (!basename(path, '.json').endsWith(record.id)) {
         throw new Error(`it contains the record ${record.id}`);
       }
+
       cache?.set(path, { text, record });
       return record;
     },
     async write(record: T | null): Promise<void> {
       if (record === null) return;
+
       const text = JSON.stringify(toJson?.(record) ?? record);
       await backend.write(path, text);
       cache?.set(path, { text, record });

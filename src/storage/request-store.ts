@@ -36,45 +36,57 @@ export async function openRequestStore(
   onDamaged?: DamagedRecordHandler,
   onEvents?: AppendListener,
 ): Promise<RequestStore> {
+  // Records in the previous format are converted as they are read, so writing them back converts the files.
   await ensureCurrentFormat(backend, async () => {
     for (const folder of FOLDERS) {
       await createRecordStore(backend, createRequestFormat(folder)).rewrite(folder);
     }
   });
 
+  // Only active requests are cached, because the engine reads them all the time.
   const cache = new Map();
   const activeFiles = createRecordStore(backend, { ...createRequestFormat('active'), cache });
   const archivedFiles = createRecordStore(backend, createRequestFormat('archive'));
+
+  // An archived file's name starts with the request's end time, so it has to be looked up.
   async function readArchived(id: string): Promise<RequestFile | undefined> {
     const name = (await backend.list('archive')).find((fileName) => fileName.endsWith(`${id}.json`));
     return name === undefined ? undefined : archivedFiles.read(`archive/${name}`);
   }
+
+  // A crash or a restored backup may have left the active file of an archived request. Remove such files.
   for (const name of await backend.list('active')) {
-    // A crash or a restored backup may have left the active file of an archived request.
     // If the archived file cannot be read, the active one is kept.
     const archived = await readArchived(basename(name, '.json')).catch(ignoreOperationalError);
     if (archived === undefined) continue;
+
+    // An active file with newer events is kept too, and is archived again later.
     const active = await activeFiles.read(`active/${name}`).catch(ignoreDamagedRecord);
-    // An active file with newer events is archived again later.
-    if ((active?.request.seq ?? 0) <= archived.request.seq) await backend.remove(`active/${name}`);
+    const hasNewerEvents = active !== undefined && active.request.seq > archived.request.seq;
+    if (!hasNewerEvents) await backend.remove(`active/${name}`);
   }
+
   /** Writes are serialized, so that two requests cannot lock the same cluster. */
   const writeQueue = new PQueue({ concurrency: 1 });
   const getActivePath = (id: string) => `active/${id}.json`;
   const readActive = (id: string) => activeFiles.read(getActivePath(id));
 
   async function read(id: string): Promise<RequestFile | undefined> {
+    // The ID becomes part of a path, and may have been typed by a user.
     if (!REQUEST_ID_PATTERN.test(id)) return undefined;
     return (await readActive(id)) ?? readArchived(id);
   }
+
   async function readOrThrow(id: string): Promise<RequestFile> {
     const file = await read(id);
     if (file === undefined) throw new Error(`There is no request ${id}.`);
     return file;
   }
-  /** Whether the latest listing skipped a file. */
-  let hasSkipped = false;
+
+  // These say whether the latest listing of each folder skipped an unreadable file.
+  let hasSkippedActive = false;
   let hasSkippedArchived = false;
+
   async function listActive(handleDamaged = onDamaged): Promise<readonly MigrationRequest[]> {
     const requests: MigrationRequest[] = [];
     let isIncomplete = false;
@@ -83,7 +95,8 @@ export async function openRequestStore(
       handleDamaged?.(error);
     };
     for await (const file of activeFiles.list('active', skip)) requests.push(file.request);
-    hasSkipped = isIncomplete;
+    hasSkippedActive = isIncomplete;
+
     return requests.sort((a, b) => a.requestedAt.localeCompare(b.requestedAt));
   }
 
@@ -96,32 +109,44 @@ export async function openRequestStore(
 
   return {
     read,
-    hasSkippedActive: () => hasSkipped,
+    hasSkippedActive: () => hasSkippedActive,
     hasSkippedArchived: () => hasSkippedArchived,
     listActive: () => listActive(),
+
     open: (id, event) =>
       writeQueue.add(async () => {
         if ((await read(id)) !== undefined) throw new Error(`The request ID ${id} is already in use.`);
+
+        // No other request may have locked one of the clusters. That cannot be ruled out if a file is unreadable.
         const lockKeys = listLockKeys(foldRequest(id, [event]));
         const activeRequests = await listActive(throwUnreadableRequest);
         const busy = activeRequests.find((request) => holdsAnyLock(request, lockKeys));
         if (busy !== undefined) return { busy };
+
         const file = validate(requestSchema, { id, events: [event], cursor: { postedSeq: 0 } });
         return { opened: await write(file, [event]) };
       }),
+
     append: (expected, newEvents) =>
       writeQueue.add(async () => {
+        // Events that were decided on an outdated state are refused.
         const current = await readOrThrow(expected.id);
         if (!isDeepStrictEqual(current.request, expected)) return { conflict: current };
+
         const added = newEvents.map((event) => validate(eventSchema, event));
         const request = added.reduce(applyEvent, current.request);
         const events = [...current.events, ...added];
         return { appended: await write({ ...current, events, request }, newEvents) };
       }),
+
     async listEnded(limit, cluster) {
       const isWanted = (request: MigrationRequest) =>
         cluster === undefined || findClusterByName(request.spec, cluster) !== undefined;
+
+      // An ended request stays in the active folder until it is archived, for example while it has follow-ups.
       const requests = (await listActive()).filter((request) => hasEnded(request) && isWanted(request));
+
+      // The archive is listed newest first, so its first `limit` matches are enough.
       const maxCandidates = requests.length + limit;
       const skipped: Error[] = [];
       const skip = (error: Error) => skipped.push(error);
@@ -131,19 +156,27 @@ export async function openRequestStore(
         if (requests.length === maxCandidates) break;
       }
       hasSkippedArchived = skipped.length > 0;
+
       return requests.sort((a, b) => getEndTime(b).localeCompare(getEndTime(a))).slice(0, limit);
     },
+
     loadCursor: async (id) => (await readOrThrow(id)).cursor,
     saveCursor: (id, cursor) =>
       writeQueue.add(async () => {
         const active = await readActive(id);
         const file = { ...(active ?? (await readOrThrow(id))), cursor: validate(cursorSchema, cursor) };
-        await (active ? write(file) : archivedFiles.write(getArchivePath(file), file));
+
+        // Unlike an event, a new cursor does not make an archived request active again.
+        if (active !== undefined) await write(file);
+        else await archivedFiles.write(getArchivePath(file), file);
       }),
+
     archive: (id) =>
       writeQueue.add(async () => {
         const file = await readActive(id);
         if (file === undefined || !isSettled(file.request)) return;
+
+        // The copy comes first, so that a crash cannot lose the request. The next start removes a leftover active file.
         await archivedFiles.write(getArchivePath(file), file);
         await backend.remove(getActivePath(id));
         cache.delete(getActivePath(id));
@@ -172,19 +205,18 @@ function throwUnreadableRequest(): never {
  * @returns The number of valid requests, and a message for each damaged record.
  * @throws {SetupError} If the data is in a format that this version cannot read.
  */
-export async function verifyRequests(backend: StorageBackend) {
+export async function verifyRequests(
+  backend: StorageBackend,
+): Promise<{ readonly requests: number; readonly problems: string[] }> {
   await assertReadableFormat(backend);
   const validIds = new Set<string>();
   const problems: string[] = [];
   const onDamaged = ({ message }: Error) => problems.push(message);
+
   // Active requests are read first, so that one that the leader archives meanwhile is not missed.
   for (const folder of FOLDERS) {
-    for await (const { id } of createRecordStore(backend, createRequestFormat(folder)).list(
-      folder,
-      onDamaged,
-    )) {
-      validIds.add(id);
-    }
+    const files = createRecordStore(backend, createRequestFormat(folder));
+    for await (const { id } of files.list(folder, onDamaged)) validIds.add(id);
   }
   return { requests: validIds.size, problems };
 }

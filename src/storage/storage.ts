@@ -1,9 +1,8 @@
 /** Selects the storage backend for a location. */
+
 import { hkdfSync } from 'node:crypto';
 import { openFilesystemStorage } from './backends/filesystem.ts';
-
-/** An open storage backend, its leader lease, and a function that closes both. */
-export type StorageHandle = Awaited<ReturnType<typeof openStorage>>;
+import type { StorageHandle } from './storage-handle.ts';
 
 /**
  * Opens a storage backend. Writing requires the lease, and reading does not. Wrap the backend in
@@ -13,9 +12,14 @@ export type StorageHandle = Awaited<ReturnType<typeof openStorage>>;
  * @param options `secret` is the key or bot token that all processes must share. `ttlSeconds` is the lease's
  * TTL.
  */
-export async function openStorage(location: string, { secret = '', ttlSeconds = 20 } = {}) {
+export async function openStorage(
+  location: string,
+  { secret = '', ttlSeconds = 20 } = {},
+): Promise<StorageHandle> {
+  // The mark lets processes compare their secrets without storing them.
   const mark = Buffer.from(hkdfSync('sha256', secret, '', 'moveout lease', 16)).toString('hex');
   if (!location.startsWith('mysql://')) return openFilesystemStorage(location, { mark, ttlSeconds });
+
   // The driver is loaded lazily, because most installations use a directory.
   const { openMysqlStorage } = await import('./backends/mysql.ts');
   return openMysqlStorage(location, { mark, ttlSeconds });

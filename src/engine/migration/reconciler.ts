@@ -149,8 +149,9 @@ function logObservation(
 async function reloadRequest(engine: EngineContext, pass: Pass, index: number): Promise<Pass> {
   const stored = await engine.requestStore.read(pass.request.id);
   const request = stored?.request ?? pass.request;
-  if (isDeepStrictEqual(request.migrations[index], pass.request.migrations[index]))
+  if (isDeepStrictEqual(request.migrations[index], pass.request.migrations[index])) {
     return { ...pass, request };
+  }
 
   // Someone else has changed this migration. The reads and the last result may predate that, so they are dropped.
   return { request, snapshot: startSnapshot(engine) };

@@ -15,7 +15,9 @@ export function createLeaseNotHeldError(): StorageError {
  * succeeds, the write and later reads of that path throw {@link WriteOutcomeUnknownError}.
  */
 export function withWriteVerification(backend: StorageBackend): StorageBackend {
+  /** The writes whose outcome is still unknown, by path. */
   const unverifiedWrites = new Map<string, WriteOutcomeUnknownError>();
+
   async function read(path: string): Promise<Buffer | undefined> {
     const stored = await backend.read(path).catch((error: unknown) => {
       throw unverifiedWrites.get(path) ?? error;
@@ -23,12 +25,15 @@ export function withWriteVerification(backend: StorageBackend): StorageBackend {
     unverifiedWrites.delete(path);
     return stored;
   }
+
   return {
     ...backend,
     read,
     write: (path, content) =>
       backend.write(path, content).catch(async (error: unknown) => {
         if (!(error instanceof WriteOutcomeUnknownError)) throw error;
+
+        // If the file has the new content, the write has succeeded. Otherwise, it has failed with the original error.
         unverifiedWrites.set(path, error);
         const stored = await read(path);
         if (!stored?.equals(Buffer.from(content))) throw error.cause;

@@ -30,6 +30,7 @@ export function createFilesystemLeaseStore(
   let lastReadGeneration = 0;
   let ownLease: { readonly file: fs.FileHandle; readonly machine: string } | undefined;
 
+  /** Reads the lease file with the highest generation. If there is none, the lease counts as released. */
   async function readNewest() {
     const generation = Math.max(0, ...(await listLeaseGenerations(directory)));
     const text =
@@ -44,25 +45,34 @@ export function createFilesystemLeaseStore(
     await ensurePrivateDirectory(directory);
     const { generation, text, record } = await readNewest();
     lastReadGeneration = generation;
+
+    // On the holder's own machine, a file that can be locked proves that the holder has died.
     const isSameMachine = record?.machine === (await readMachineId(directory));
     const isDead = isSameMachine && (await canLock(getLeasePath(generation)));
     if (text === RELEASED_LEASE || isDead) return undefined;
+
     return { renewal: `${generation} ${text}`, mark: record?.mark };
   }
 
   async function tryAcquire(): Promise<boolean> {
+    // Only one process can create the next generation's file.
     const path = getLeasePath(lastReadGeneration + 1);
     const file = await ignoreErrorCode('EEXIST', fs.open(path, 'wx', 0o600));
     if (file === undefined) return false;
+
     // Without a lock, a crash cannot be detected. An empty `machine` makes standbys wait for the lease to expire.
-    ownLease = { file, machine: (await tryLock(file)) ? await readMachineId(directory) : '' };
+    const isLocked = await tryLock(file);
+    ownLease = { file, machine: isLocked ? await readMachineId(directory) : '' };
     await writeOwnLease();
+
     // Another process may have acquired a later generation since `readHolder` ran.
     if (!(await isHeld())) {
       await file.close();
       await fs.rm(path, { force: true });
       return false;
     }
+
+    // Clean up after earlier leaders. Without the staging directory, a write that one of them has begun cannot finish.
     const olderGenerations = (await listLeaseGenerations(directory)).filter(
       (generation) => generation <= lastReadGeneration,
     );
@@ -104,7 +114,7 @@ export function createFilesystemLeaseStore(
 
 async function listLeaseGenerations(directory: string): Promise<number[]> {
   const names = (await ignoreErrorCode('ENOENT', fs.readdir(directory))) ?? [];
-  return names.flatMap((name) => (/^lease-\d+$/.test(name) ? [Number(name.slice('lease-'.length))] : []));
+  return names.filter((name) => /^lease-\d+$/.test(name)).map((name) => Number(name.slice('lease-'.length)));
 }
 
 /** Returns undefined if the file is missing, released or only partly written. */
@@ -129,11 +139,13 @@ async function readMachineId(directory: string): Promise<string> {
  * missing.
  */
 async function tryLock(file: fs.FileHandle): Promise<boolean> {
+  // The child gets the file as its descriptor 3. The lock belongs to the open file, so it outlasts the child.
   const flock = spawn('flock', ['-n', '3'], {
     // Do not pass on our environment: it holds secrets.
     env: {},
     stdio: ['ignore', 'ignore', 'ignore', file.fd],
   });
+
   // If `flock` cannot be started, the lease expires by time instead.
   const [code] = await once(flock, 'exit').catch(() => []);
   return code === 0;

@@ -1,4 +1,5 @@
 /** Stores files in a directory. Each write is atomic and durable, and requires the leader lease. */
+
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -7,6 +8,7 @@ import PQueue from 'p-queue';
 import { getErrorCode, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
 import { createLease, type LeaseOptions } from '../lease.ts';
+import type { StorageHandle } from '../storage-handle.ts';
 import { createLeaseNotHeldError, withWriteVerification } from './backend.ts';
 import { ensurePrivateDirectory, STAGING_DIRECTORY, syncDirectory } from './filesystem-directories.ts';
 import { ignoreErrorCode, wrapDiskErrors } from './filesystem-errors.ts';
@@ -16,7 +18,7 @@ const FILE_IN_USE_CODES = ['EPERM', 'EBUSY'];
 const RENAME_RETRY_DELAYS_MS = [10, 20, 50, 100, 200, 400, 800];
 
 /** Opens a directory as a storage backend with its leader lease. */
-export function openFilesystemStorage(directory: string, options: LeaseOptions) {
+export function openFilesystemStorage(directory: string, options: LeaseOptions): StorageHandle {
   const leaseStore = createFilesystemLeaseStore(directory, options.mark);
   const lease = createLease(leaseStore, options);
   return {
@@ -37,17 +39,23 @@ export function createFilesystemBackend(
   const assertLeaseHeld = async () => {
     if (!(await isLeaseHeld())) throw createLeaseNotHeldError();
   };
+
   return {
     location: resolve(directory),
     read: (path) =>
       wrapDiskErrors(path, 'read', () => ignoreErrorCode('ENOENT', fs.readFile(toFullPath(path)))),
+
     write: (path, content) =>
       writeQueue.add(async () => {
+        // Write the content to a staging file. If that fails, the stored file is certainly unchanged. The lease is
+        // checked last, because it may be lost while a slow disk is writing.
         await wrapDiskErrors(path, 'written', async () => {
           for (const file of [stagingPath, toFullPath(path)]) await ensurePrivateDirectory(dirname(file));
           await fs.writeFile(stagingPath, content, { mode: 0o600, flush: true });
           await assertLeaseHeld();
         });
+
+        // Move it into place. After an error here, the stored file may have either content.
         await wrapDiskErrors(path, 'written', async () => {
           await replaceFile(stagingPath, toFullPath(path));
           await syncDirectory(dirname(toFullPath(path)));
@@ -55,6 +63,7 @@ export function createFilesystemBackend(
           throw new WriteOutcomeUnknownError(error);
         });
       }),
+
     remove: (path) =>
       writeQueue.add(() =>
         wrapDiskErrors(path, 'written', async () => {
@@ -63,11 +72,15 @@ export function createFilesystemBackend(
           await ignoreErrorCode('ENOENT', syncDirectory(dirname(toFullPath(path))));
         }),
       ),
+
     list: (path) =>
       wrapDiskErrors(path, 'read', async () => {
         const entries =
           (await ignoreErrorCode('ENOENT', fs.readdir(toFullPath(path), { withFileTypes: true }))) ?? [];
-        return entries.flatMap((entry) => (entry.isFile() ? [entry.name] : [])).sort();
+        return entries
+          .filter((entry) => entry.isFile())
+          .map((entry) => entry.name)
+          .sort();
       }),
   };
 }

@@ -1,4 +1,5 @@
 /** Stores files in a database table that several machines can share: OceanBase (MySQL mode), MySQL or MariaDB. */
+
 import { randomUUID } from 'node:crypto';
 import type { Connection, QueryError, ResultSetHeader, RowDataPacket } from 'mysql2/promise';
 import { createConnection } from 'mysql2/promise';
@@ -7,6 +8,7 @@ import pTimeout from 'p-timeout';
 import { getErrorCode, StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
 import { createLease, type LeaseOptions, type LeaseStore } from '../lease.ts';
+import type { StorageHandle } from '../storage-handle.ts';
 import { createLeaseNotHeldError, StorageUnavailableError, withWriteVerification } from './backend.ts';
 
 type SqlValues = (string | number | Uint8Array)[];
@@ -23,7 +25,7 @@ const RENEW_LEASE_SQL = 'update moveout_lease set renewal = renewal + 1 where id
 const WRITE_FILE_SQL = 'replace into moveout_file values (?, ?)';
 
 /** Opens a database as a storage backend with its leader lease. It connects on first use. */
-export function openMysqlStorage(url: string, options: LeaseOptions) {
+export function openMysqlStorage(url: string, options: LeaseOptions): StorageHandle {
   const { withConnection, close } = openSession(url, options.ttlSeconds);
   const holderId = randomUUID();
   const lease = createLease(createMysqlLeaseStore(withConnection, holderId, options.mark), options);
@@ -40,6 +42,7 @@ export function openMysqlStorage(url: string, options: LeaseOptions) {
   };
 }
 
+/** Creates a backend that keeps each file in a row of `moveout_file`. Its writes fail unless `holderId` has the lease. */
 function createMysqlBackend(
   withConnection: ConnectionRunner,
   holderId: string,
@@ -59,11 +62,15 @@ function createMysqlBackend(
     if (rows.length === 0) throw createLeaseNotHeldError();
     isCommitInDoubt = false;
   }
+
+  /** Runs a write in one transaction with the check of the lease, so that a former leader cannot write. */
   async function execute(sql: string, values: SqlValues): Promise<void> {
     await withConnection(async (connection) => {
       await connection.beginTransaction();
       await lockLease(connection);
       await connection.query(sql, values);
+
+      // If the commit fails or times out, the flag stays set.
       isCommitInDoubt = true;
       await connection.commit();
       isCommitInDoubt = false;
@@ -71,6 +78,7 @@ function createMysqlBackend(
       throw isCommitInDoubt ? new WriteOutcomeUnknownError(error) : error;
     });
   }
+
   const query = (sql: string, values: SqlValues) =>
     withConnection(async (connection) => {
       if (isCommitInDoubt) await lockLease(connection);
@@ -94,7 +102,10 @@ function createMysqlBackend(
   };
 }
 
-/** Omits existing tables, because even `create table if not exists` needs the CREATE privilege. */
+/**
+ * Returns the statements that create the missing tables and the lease's row. Existing tables are left out, because
+ * even `create table if not exists` needs the CREATE privilege.
+ */
 async function fetchSetupStatements(connection: Connection): Promise<string[]> {
   const statements: string[] = [];
   for (const [table, sql] of Object.entries(CREATE_SQL_BY_TABLE)) {
@@ -106,7 +117,10 @@ async function fetchSetupStatements(connection: Connection): Promise<string[]> {
   return [...statements, INSERT_LEASE_SQL];
 }
 
-/** Prepares the writes without running them. MySQL and MariaDB then check the privileges; OceanBase does not. */
+/**
+ * Throws if the user lacks a privilege that Moveout needs. The writes are prepared without being run, at which
+ * point MySQL and MariaDB check the privileges. OceanBase does not.
+ */
 async function assertPrivileges(connection: Connection): Promise<void> {
   for (const sql of [...(await fetchSetupStatements(connection)), RENEW_LEASE_SQL, WRITE_FILE_SQL]) {
     await connection.prepare(sql).catch((error: unknown) => {
@@ -116,34 +130,49 @@ async function assertPrivileges(connection: Connection): Promise<void> {
   }
 }
 
-/** Every update names the primary key, because `sql_safe_updates` rejects those that do not. */
+/**
+ * Creates a lease store on the one row of `moveout_lease`, in which an empty holder means that the lease is free.
+ *
+ * Every update names the primary key, because `sql_safe_updates` rejects those that do not.
+ */
 function createMysqlLeaseStore(withConnection: ConnectionRunner, holderId: string, mark: string): LeaseStore {
+  /** Runs a statement, and returns the number of affected rows. */
   const execute = (sql: string, values: SqlValues = []) =>
     withConnection(
       async (connection) => (await connection.query<ResultSetHeader>(sql, values))[0].affectedRows,
     );
+
   let hasTables = false;
   let lastRead = { holder: '', renewal: 0 };
+
   return {
     async readHolder() {
-      if (!hasTables) for (const sql of await withConnection(fetchSetupStatements)) await execute(sql);
-      hasTables = true;
+      if (!hasTables) {
+        for (const sql of await withConnection(fetchSetupStatements)) await execute(sql);
+        hasTables = true;
+      }
+
       const [row] = await withConnection((connection) =>
         queryRows(connection, 'select * from moveout_lease'),
       );
       lastRead = { holder: String(row?.holder), renewal: Number(row?.renewal) };
+
       // If this process is the holder, an earlier `tryAcquire` succeeded but its response was lost.
       if (['', holderId].includes(lastRead.holder)) return undefined;
       return { renewal: `${lastRead.holder} ${lastRead.renewal}`, mark: String(row?.mark) };
     },
+
     async tryAcquire() {
+      // The update matches only if no one has taken or renewed the lease since it was read.
       const sql =
         'update moveout_lease set holder = ?, mark = ?, renewal = renewal + 1 where id = 1 and holder = ? and renewal = ?';
       return (await execute(sql, [holderId, mark, lastRead.holder, lastRead.renewal])) === 1;
     },
+
     async renew() {
       return (await execute(RENEW_LEASE_SQL, [holderId])) === 1;
     },
+
     async release() {
       await execute("update moveout_lease set holder = '' where id = 1 and holder = ?", [holderId]);
     },
@@ -201,34 +230,44 @@ function openSession(
     connection.on('error', () => undefined);
     return connection;
   }
+
   function dropConnection(): void {
     // A failed connection has nothing to destroy, and `runWithRetries` reports its error.
     void pendingConnection?.then((connection) => connection.destroy()).catch(() => undefined);
     pendingConnection = undefined;
   }
+
+  /** Runs `work` with a time limit, and connects first if there is no connection. */
   async function runWithRetries<T>(
     work: (connection: Connection) => Promise<T>,
     retriesLeft: number,
   ): Promise<T> {
     const isNew = pendingConnection === undefined;
     pendingConnection ??= connect();
+
     // The setup is not part of `connect`, so that `dropConnection` also closes a connection on which it fails or hangs.
     const result = pendingConnection.then(async (connection) => {
       if (isNew) await connection.query(SESSION_SETUP_SQL, [Math.ceil(idleSeconds)]);
       return work(connection);
     });
+
     try {
       return await pTimeout(result, {
         milliseconds: QUERY_TIMEOUT_MS,
         message: 'The query timed out.',
       });
     } catch (error) {
+      // The connection may hang or be in the middle of a transaction, so it is not used again.
       dropConnection();
+
       const { errno = 0 }: Partial<QueryError> = error instanceof Error ? error : {};
       if (RETRYABLE_ERRNOS.includes(errno) && retriesLeft > 0) return runWithRetries(work, retriesLeft - 1);
-      throw error instanceof StorageError || isProgrammingError(error) ? error : toStorageError(error);
+
+      if (error instanceof StorageError || isProgrammingError(error)) throw error;
+      throw toStorageError(error);
     }
   }
+
   return {
     withConnection: (work) => queue.add(() => runWithRetries(work, MAX_RETRIES)),
     close: () => queue.onIdle().then(dropConnection),

@@ -27,22 +27,24 @@ export function withSignatures(backend: StorageBackend, key?: string): StorageBa
     const signature = createHmac('sha256', Buffer.from(signingKey)).update(`${path}\n${text}`);
     return `${text}\n${signature.digest('base64url')}`;
   };
+
   return {
     ...backend,
     async read(path) {
       const bytes = await backend.read(path);
       if (bytes === undefined || !isRecordPath(path)) return bytes;
+
+      // The record is the first line. The file is intact if signing that line again gives the same content.
       const [text = ''] = String(bytes).split('\n');
       if (signingKey !== undefined && String(bytes) !== appendSignature(path, text)) {
         throw new Error(INVALID_SIGNATURE_MESSAGE);
       }
       return Buffer.from(text);
     },
-    write: (path, content) =>
-      backend.write(
-        path,
-        typeof content === 'string' && isRecordPath(path) ? appendSignature(path, content) : content,
-      ),
+    write(path, content) {
+      const needsSignature = typeof content === 'string' && isRecordPath(path);
+      return backend.write(path, needsSignature ? appendSignature(path, content) : content);
+    },
     isKeyMissing: async () => key === undefined && (await hasSignedRequest(backend)),
   };
 }
@@ -74,8 +76,13 @@ export async function signAllRecords(backend: StorageBackend, key: string): Prom
   const pathsByFolder = ['active', 'archive'].map((folder) => listRecordPaths(backend, folder));
   const heartbeatPaths = (await backend.read('alive.json')) === undefined ? [] : ['alive.json'];
   const paths = [...(await Promise.all(pathsByFolder)).flat(), ...heartbeatPaths];
+
+  // Without a key, a read drops the old signature unchecked.
+  const reader = withSignatures(backend);
+  const writer = withSignatures(backend, key);
   for (const path of paths) {
-    await withSignatures(backend, key).write(path, String(await withSignatures(backend).read(path)));
+    const text = String(await reader.read(path));
+    await writer.write(path, text);
   }
   return paths.length;
 }
