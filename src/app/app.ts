@@ -10,7 +10,7 @@ import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
 import type { Engine } from '../ports/engine.ts';
 import { describeError } from '../ports/errors.ts';
 import type { Clock, LogFields, Logger } from '../ports/runtime.ts';
-import type { SocketMonitor } from '../slack/app.ts';
+import type { SocketMonitor } from '../slack/client/socket-monitor.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
 import { createEngineContext, refreshFollowUps, startHeartbeat } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';

@@ -7,9 +7,9 @@ import { loadStatusReport, type StatusSources } from '../engine/status-reader.ts
 import type { createMetrics } from '../observability/metrics.ts';
 import type { HealthCheck } from '../observability/server.ts';
 import { CheckFailedError } from '../ports/errors.ts';
-import type { SocketMonitor } from '../slack/app.ts';
 import { isTokenError, wrapSlackError } from '../slack/client/errors.ts';
 import { createInvalidTokenError } from '../slack/client/setup-advice.ts';
+import type { SocketMonitor } from '../slack/client/socket-monitor.ts';
 import type { SlackClients } from '../slack/client/web-client.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
 import type { StorageHandle } from '../storage/storage-handle.ts';

@@ -4,7 +4,7 @@ import { isLoopback, tryParseUrl } from '../config/env.ts';
 import { createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
 import type { StorageBackend } from '../ports/storage.ts';
-import type { SocketMonitor } from '../slack/app.ts';
+import type { SocketMonitor } from '../slack/client/socket-monitor.ts';
 import { SHARED_APP_MESSAGE } from '../slack/client/socket-monitor.ts';
 import { createOcpChecks } from './ocp-checks.ts';
 import { createSlackChecks, type SlackCheckOptions } from './slack-checks.ts';

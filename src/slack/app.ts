@@ -12,9 +12,6 @@ import {
   type SlackClientConfig,
 } from './client/web-client.ts';
 
-/** Tracks this process's Socket Mode connections, for health and diagnostic checks. */
-export type SocketMonitor = ReturnType<typeof createSocketMonitor>;
-
 interface BoltAppOptions extends SlackClientConfig {
   readonly log: Logger;
   readonly identity: ReturnType<typeof fetchBotIdentity>;
