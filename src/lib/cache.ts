@@ -2,16 +2,21 @@
 export function cacheByKey<T>(
   ttlMs: number,
   load: (key: string) => Promise<T>,
-  nowMs = () => performance.now(),
+  getMonotonicMs = () => performance.now(),
 ): (key: string) => Promise<T> {
   const entries = new Map<string, { readonly createdAtMs: number; readonly value: Promise<T> }>();
   return (key) => {
     const cached = entries.get(key);
-    if (cached !== undefined && nowMs() - cached.createdAtMs < ttlMs) return cached.value;
-    const entry = { createdAtMs: nowMs(), value: load(key) };
+    if (cached !== undefined && getMonotonicMs() - cached.createdAtMs < ttlMs) return cached.value;
+
+    // The promise is cached before it settles, so that concurrent callers share it.
+    const entry = { createdAtMs: getMonotonicMs(), value: load(key) };
     entries.set(key, entry);
-    // The caller receives the error. This handler only keeps it out of the cache.
-    entry.value.catch(() => entries.get(key) === entry && entries.delete(key));
+
+    // The caller receives the error. This handler only removes it from the cache, unless a newer load has replaced it.
+    entry.value.catch(() => {
+      if (entries.get(key) === entry) entries.delete(key);
+    });
     return entry.value;
   };
 }
@@ -20,8 +25,8 @@ export function cacheByKey<T>(
 export function cacheResult<T>(
   ttlMs: number,
   load: () => Promise<T>,
-  nowMs?: () => number,
+  getMonotonicMs?: () => number,
 ): () => Promise<T> {
-  const loadCached = cacheByKey(ttlMs, load, nowMs);
+  const loadCached = cacheByKey(ttlMs, load, getMonotonicMs);
   return () => loadCached('');
 }

@@ -53,33 +53,39 @@ export function runChecks(
   describeFailure: (error: unknown) => string,
 ): Promise<CheckResult[]> {
   const results = new Map<string, Promise<CheckResult>>();
-  async function runCheck({
-    name,
-    requires = [],
-    addressSettings,
-    timeoutMs = CHECK_TIMEOUT_MS,
-    run,
-  }: DiagnosticCheck): Promise<CheckResult> {
+
+  async function runCheck(check: DiagnosticCheck): Promise<CheckResult> {
+    const { name, requires = [], addressSettings = 'the address', timeoutMs = CHECK_TIMEOUT_MS, run } = check;
+
+    // Wait for the prerequisites. If one does not work, this check would only report the same cause again.
     for (const prerequisite of requires) {
       const kind = (await results.get(prerequisite.name))?.kind;
       if (kind !== 'passed' && kind !== 'warning') {
         return { name, kind: 'skipped', message: `The check "${prerequisite.name}" must pass first.` };
       }
     }
+
     try {
+      // With `message: false`, a timeout resolves to `undefined` instead of rejecting.
       const outcome = await pTimeout(run(), { milliseconds: timeoutMs, message: false });
-      const message = `There was no response within ${timeoutMs / 1_000} seconds. Check ${addressSettings ?? 'the address'} and the network.`;
-      return { name, ...(outcome ?? { kind: 'failed', message }) };
+      if (outcome !== undefined) return { name, ...outcome };
+
+      const message = `There was no response within ${timeoutMs / 1_000} seconds. Check ${addressSettings} and the network.`;
+      return { name, kind: 'failed', message };
     } catch (error) {
       return { name, kind: 'failed', message: describeFailure(error) };
     }
   }
+
+  // The checks are started in order, so each one finds the pending results of its prerequisites.
   for (const check of checks) results.set(check.name, runCheck(check));
   return Promise.all(results.values());
 }
 
 /** Groups the results by kind. */
-export function groupResults(results: readonly CheckResult[]) {
+export function groupResults(
+  results: readonly CheckResult[],
+): Record<'failed' | 'warnings' | 'passed' | 'skipped', CheckResult[]> {
   return {
     failed: results.filter(({ kind }) => kind === 'failed'),
     warnings: results.filter(({ kind }) => kind === 'warning'),

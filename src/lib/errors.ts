@@ -6,7 +6,7 @@ export function formatError(error: unknown): string {
   const rootCause = findRootCause(error);
   if (error.message.includes(rootCause.message)) return error.message;
 
-  // The text of a system or OpenSSL error adds nothing to a message that already names its code.
+  // The text of a system or OpenSSL error adds nothing to a message that already names its code, as in "(EACCES)".
   const code = 'code' in rootCause ? String(rootCause.code) : undefined;
   if (code !== undefined && error.message.includes(`${code})`)) {
     if ('syscall' in rootCause || isTlsHandshakeCode(code)) return error.message;
@@ -29,6 +29,9 @@ export function findRootCause(error: Error): Error {
 /** Describes an operating system error without its path, such as "permission denied (EACCES)". */
 export function formatSystemError(error: unknown): string {
   const errno = error instanceof Error && 'errno' in error ? Number(error.errno) : undefined;
-  const [code, reason] = (errno === undefined ? undefined : getSystemErrorMap().get(errno)) ?? [];
-  return code === undefined ? 'unknown system error' : `${reason} (${code})`;
+  const description = errno === undefined ? undefined : getSystemErrorMap().get(errno);
+  if (description === undefined) return 'unknown system error';
+
+  const [code, reason] = description;
+  return `${reason} (${code})`;
 }

@@ -7,9 +7,10 @@ import { isIP } from 'node:net';
  * rebinding. `Origin`, if present, must match it, which prevents cross-site requests.
  */
 export function isTrustedRequest({ headers: { host, origin } }: IncomingMessage): boolean {
+  // Remove the port, and the brackets around an IPv6 address: `[::1]:3000` becomes `::1`.
   const hostname = host?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? 'localhost';
-  return (
-    (hostname === 'localhost' || isIP(hostname) !== 0) &&
-    (origin === undefined || origin === `http://${host}`)
-  );
+
+  const isHostTrusted = hostname === 'localhost' || isIP(hostname) !== 0;
+  const isSameOrigin = origin === undefined || origin === `http://${host}`;
+  return isHostTrusted && isSameOrigin;
 }

@@ -1,3 +1,7 @@
+/** Masks secrets in text, such as a log line or an error from OCP. */
+
+import { uniq } from 'es-toolkit';
+
 /** The text that replaces a secret. */
 export const MASK = '***';
 /** Matches Slack tokens, age keys and HTTP credentials, but not Slack's settings page "Basic Information". */
@@ -11,14 +15,20 @@ const MIN_SECRET_LENGTH = 4;
  * that are escaped for JSON, URLs, HTML, a shell or SQL.
  */
 export function createMasker(secrets: readonly string[]): (line: string) => string {
-  const longestFirst = [...new Set(secrets)]
+  // Longer secrets come first. Otherwise, a secret that begins with another one would be masked only in part.
+  const longestFirst = uniq(secrets)
     .filter((secret) => secret.length >= MIN_SECRET_LENGTH)
-    .sort((a, b) => b.length - a.length);
-  const patterns = longestFirst.flatMap((secret) => [
-    ...[...new Set([...listSqlEscapes(secret), secret])].map(buildPattern),
-    ...buildShellPatterns(secret),
-  ]);
-  const anySecret = new RegExp(patterns.join('|') || '(?!)', 'giu');
+    .sort((first, second) => second.length - first.length);
+
+  const patterns = longestFirst.flatMap((secret) => {
+    const spellings = uniq([...listSqlEscapes(secret), secret]);
+    return [...spellings.map(buildPattern), ...buildShellPatterns(secret)];
+  });
+
+  // An empty pattern would match everywhere, while `(?!)` matches nowhere.
+  const anySecret = new RegExp(patterns.length > 0 ? patterns.join('|') : '(?!)', 'giu');
+
+  // `$1` keeps the prefix of a token, such as `xoxb-`, which shows what was masked.
   return (line) => line.replace(anySecret, MASK).replace(SECRET_PATTERN, `$1${MASK}`);
 }
 
@@ -41,7 +51,16 @@ function listSqlEscapes(secret: string): string[] {
 /** Builds a pattern that matches a character literally, or escaped one or more times for JSON, URLs or HTML. */
 function buildCharPattern(char: string): string {
   if (/\w/.test(char)) return char;
+
   const literal = `\\u{${char.codePointAt(0)?.toString(16)}}`;
+  // Such as `"`, `\"` or `\\\"`. Three levels of JSON make seven backslashes.
+  const backslashed = `\\\\{0,7}${literal}`;
+  // Such as `\u0022` or `\x22`.
+  const hexEscaped = String.raw`\\{1,7}(?:u\w{4}|x\w\w)`;
+  // Such as `%22` or `%2522`, once for each byte of the character.
   const urlEncoded = `(?:%(?:25){0,3}\\w\\w){${Buffer.byteLength(char)}}`;
-  return `(?:\\\\{0,7}${literal}|\\\\{1,7}(?:u\\w{4}|x\\w\\w)|${urlEncoded}|&(?:amp;){0,3}#?\\w{1,8};)`;
+  // Such as `&quot;`, `&#34;` or `&amp;quot;`.
+  const htmlEntity = String.raw`&(?:amp;){0,3}#?\w{1,8};`;
+
+  return `(?:${backslashed}|${hexEscaped}|${urlEncoded}|${htmlEntity})`;
 }

@@ -73,7 +73,7 @@ interface FollowUpUseCases {
   /** Observes the clusters that have open follow-ups again, and refreshes their cards. */
   checkFollowUps(): Promise<void>;
   /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
-  assessOcp(ocp: string): Promise<DecommissionAssessment>;
+  assessOcp(ocpName: string): Promise<DecommissionAssessment>;
 }
 
 /** What lists, the picker and the form show. Only these may use OCP responses that are up to two seconds old. */
@@ -84,10 +84,10 @@ interface DisplayQueries {
   /** Counts the clusters that a new request could include, by OCP name. */
   countEligibleClusters(listings: readonly OcpListing[]): Promise<ReadonlyMap<string, number>>;
   /** Proposes the clusters for an OCP's next request. With `keys`, it considers only those and their standbys. */
-  fetchPreselection(ocp: string, keys?: readonly string[]): Promise<Preselection>;
+  fetchPreselection(ocpName: string, keys?: readonly string[]): Promise<Preselection>;
   /** Reads the facts of the clusters with these keys, grouped into migrations, unless they exceed a request's limit. */
   fetchSelectedFacts(
-    ocp: string,
+    ocpName: string,
     keys: readonly string[],
     withStandbys: boolean,
   ): Promise<
@@ -95,10 +95,10 @@ interface DisplayQueries {
     | { readonly tooMany: readonly ClusterSummary[] }
   >;
   /** Whether an OCP lists an SSH credential; `undefined` if the list cannot be read in time. */
-  hasSshCredential(ocp: string): Promise<boolean | undefined>;
+  hasSshCredential(ocpName: string): Promise<boolean | undefined>;
   /** Reads what an OCP needs in order to take these clusters over. */
   fetchTargetRequirements(
-    ocp: string,
+    ocpName: string,
     clusters: readonly Cluster[],
   ): Promise<{ readonly takeoverRequirements: TakeoverPrompts; readonly backupSupport: BackupSupport }>;
 }

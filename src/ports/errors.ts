@@ -53,14 +53,19 @@ export class WriteOutcomeUnknownError extends OperationalError {
   }
 }
 
+/** Whether a storage operation has failed, including a write that may have succeeded all the same. */
 export function isStorageError(error: unknown): error is StorageError | WriteOutcomeUnknownError {
   return error instanceof StorageError || error instanceof WriteOutcomeUnknownError;
 }
 
 /** Returns the message of an error that carries a failure. A cause appears as its code, which suits only the log. */
 export function toErrorMessage({ cause, message, detail, ocp }: Failure): string {
-  const quote = detail && `${ocp === undefined ? 'OCP' : `OCP ${ocp}`} reported: "${detail}"`;
-  return [cause && JSON.stringify(cause), quote, message].filter(Boolean).join(' ');
+  const speaker = ocp === undefined ? 'OCP' : `OCP ${ocp}`;
+  const parts: string[] = [];
+  if (cause) parts.push(JSON.stringify(cause));
+  if (detail) parts.push(`${speaker} reported: "${detail}"`);
+  if (message) parts.push(message);
+  return parts.join(' ');
 }
 
 /** A precondition is not met, so nothing was done. An adapter may give the reason as a sentence for users. */
@@ -108,6 +113,7 @@ export function describeError(error: unknown): { error: string; code: string; st
   return { error: message, code: getErrorCode(error), stack: formatStack(error, MAX_CAUSE_DEPTH) };
 }
 
+/** Formats an error's stack, followed by those of its causes down to `depth` levels. */
 function formatStack(error: unknown, depth: number): string {
   if (!(error instanceof Error)) return String(error);
   const causes: unknown[] = error instanceof AggregateError ? error.errors : [error.cause];

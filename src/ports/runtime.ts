@@ -29,7 +29,7 @@ export interface ErrorReporter {
  * @throws {PreconditionError} If no password is available. The message never contains the command's output.
  */
 export type PasswordProvider = (
-  ocp: string,
+  ocpName: string,
   cluster: Pick<ClusterSpec, 'name' | 'obClusterId'>,
   account: DatabaseAccount,
   isPrefetch?: boolean,

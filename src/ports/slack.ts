@@ -31,6 +31,7 @@ export interface CredentialDelivery {
   ): Promise<void>;
 }
 
+/** Looks up a user's roles, so that the pure rules in `domain/actions` can decide what they may do. */
 export async function fetchActor(
   { users, admins }: { readonly users: UserDirectory; readonly admins: readonly string[] },
   userId: string,
