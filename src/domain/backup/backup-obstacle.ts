@@ -10,6 +10,7 @@ export type PermanentObstacle = z.infer<typeof permanentObstacleSchema>;
 export interface StrategyTraits {
   /** The key of its scope; see `backup-scope.ts`. */
   readonly scope: string;
+  /** For this and the following fields, see `BackupStrategy`. */
   readonly summary?: string;
   readonly isKeyMissing: boolean;
   readonly isPaused?: true | undefined;
@@ -25,7 +26,11 @@ export function findPermanentObstacle(
   { scope, isKeyMissing, hasSeparateLogStorage }: StrategyTraits,
   hasTenantStrategyApi: boolean,
 ): PermanentObstacle | undefined {
+  // In these two cases, the settings that Moveout can save are incomplete.
   if (hasSeparateLogStorage) return 'separate-log-storage';
   if (isKeyMissing) return 'storage-key-missing';
-  return isClusterScope(scope) || hasTenantStrategyApi ? undefined : 'ocp-too-old';
+
+  // Before V4.3.2, OCP's API can create only the cluster's own strategy.
+  if (!isClusterScope(scope) && !hasTenantStrategyApi) return 'ocp-too-old';
+  return undefined;
 }

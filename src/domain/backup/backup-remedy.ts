@@ -19,7 +19,10 @@ export function listBackupRemedies(missing: readonly { readonly state: StrategyS
   return remedies.size === 0 ? ['retry-backups'] : [...remedies];
 }
 
-/** Returns `undefined` for a strategy that is done, or that only waits for those of its tenants. */
+/**
+ * Returns what an operator can do about a strategy in this state; `undefined` if nothing is wrong with it, because it is
+ * done or only has not been sent yet.
+ */
 function findRemedy(state: StrategyState): BackupRemedy | undefined {
   switch (state.kind) {
     case 'on':
@@ -33,7 +36,7 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
     case 'unlisted':
       return 'retry-backups';
     case 'task-failed':
-      // Moveout never sends a strategy that OCP lists.
+      // Moveout never sends a strategy that OCP lists. If the failed task has left one, only that task can finish it.
       return state.isListed ? 'retry-task' : 'retry-backups';
     case 'task-running':
       return 'await-task';

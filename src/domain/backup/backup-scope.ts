@@ -5,7 +5,7 @@
  * A tenant's key is its name. The others cannot collide with tenant names, which contain no spaces.
  */
 
-/** The cluster's own strategy, one tenant's, those of all tenants, or the second copy of a strategy. */
+/** The cluster's own strategy, one tenant's, those of all tenants, or a strategy's second copy (OCP's secondary backup). */
 export type BackupScope =
   | { readonly kind: 'cluster' }
   | { readonly kind: 'tenant'; readonly name: string }
@@ -18,6 +18,7 @@ export const CLUSTER_SCOPE = 'the cluster';
 export const ALL_TENANTS_SCOPE = 'every tenant';
 const SECOND_COPY = 'the second copy of ';
 
+/** Reads a stored scope key, such as `the cluster`, `orders` or `the second copy of orders`. */
 export function parseBackupScope(key: string): BackupScope {
   if (key === CLUSTER_SCOPE) return { kind: 'cluster' };
   if (key === ALL_TENANTS_SCOPE) return { kind: 'all-tenants' };

@@ -20,6 +20,7 @@ export interface StrategyRecord {
 /** By scope key; see `backup-scope.ts`. */
 type StrategyRecords = Readonly<Record<string, StrategyRecord>>;
 
+/** What is stored about a cluster's strategies, and the entry in an OCP to which that applies. */
 export interface BackupSetup {
   readonly entry: EntryRef;
   readonly records: StrategyRecords;
@@ -36,24 +37,30 @@ export function getRecordedStates(setup: BackupSetup | undefined, entry: EntryRe
   return Object.fromEntries(records.map(([scope, { state }]) => [scope, state]));
 }
 
-/** Adds new states to a setup. Each `rejected` among them stands for one more attempt. */
+/**
+ * Returns the setup after new states were stored for some strategies. Each `rejected` among them stands for one more
+ * attempt.
+ */
 export function recordStates(
   setup: BackupSetup | undefined,
   { entry, states, at }: { readonly entry: EntryRef; readonly states: StrategyStates; readonly at: string },
 ): BackupSetup {
+  // If the cluster has another entry than before, it has moved again, and the records start over.
   const records = { ...getRecords(setup, entry) };
+
   for (const [scope, state] of Object.entries(states)) {
     const earlierCount = records[scope]?.rejectionCount ?? 0;
-    records[scope] = {
-      state,
-      at,
-      rejectionCount: state.kind === 'rejected' ? earlierCount + 1 : earlierCount,
-    };
+    const rejectionCount = state.kind === 'rejected' ? earlierCount + 1 : earlierCount;
+    records[scope] = { state, at, rejectionCount };
   }
+
   return { entry, records };
 }
 
-/** Lets the missing strategies be sent again, except for one whose task is running or has created it. */
+/**
+ * Forgets the attempts that have left nothing in OCP, so that Retry Backups sends those strategies again. One that is
+ * done, is being set up, or was left by a failed task keeps its record, so that it is not sent twice.
+ */
 export function forgetFailedAttempts({ entry, records }: BackupSetup): BackupSetup {
   const remaining = Object.entries(records).filter(([, { state }]) => {
     if (state.kind === 'task-failed') return state.isListed;

@@ -10,9 +10,12 @@ export type ClusterIdentity = Pick<ClusterSummary, 'ocp' | 'id' | 'name' | 'obCl
 
 /** A cluster as it appears in an OCP's cluster list. */
 export interface ClusterSummary {
+  /** The name of the OCP that lists it. */
   readonly ocp: string;
+  /** Its ID in that OCP. Each takeover assigns a new one. */
   readonly id: number;
   readonly name: string;
+  /** The database's own ID, which a migration does not change. */
   readonly obClusterId: number;
   /** `PRIMARY` or `STANDBY`. */
   readonly type: string;
@@ -60,7 +63,7 @@ export interface Cluster extends ClusterSummary {
   readonly usesSharedStorage?: true | undefined;
 }
 
-/** The statuses in which OCP allows a cluster to move out. */
+/** The statuses in which OCP allows a cluster to move out ("Migrate a cluster"). */
 export const STABLE_STATUSES = ['RUNNING', 'STOPPED', 'UNAVAILABLE'];
 
 /** Whether the cluster's status allows a move-out. */
@@ -108,7 +111,7 @@ export function listHostedClusters({ services }: Pick<Host, 'services'>): string
 export function listOtherServices(
   host: Pick<Host, 'services'>,
   cluster: Pick<Cluster, 'name' | 'obClusterId'>,
-) {
+): Service[] {
   const isClusterItself = ({ type, name }: Service) =>
     type === 'OB_CLUSTER' && name === getClusterKey(cluster);
   return host.services.filter((service) => service.type !== 'OCP_AGENT' && !isClusterItself(service));
@@ -116,9 +119,10 @@ export function listOtherServices(
 
 /** Returns a cluster's hosts sorted by zone, then by name. */
 export function sortHosts({ zones, hosts }: Pick<Cluster, 'zones' | 'hosts'>): Host[] {
-  return hosts.toSorted(
-    (a, b) => zones.indexOf(a.zone) - zones.indexOf(b.zone) || naturalCollator.compare(a.name, b.name),
-  );
+  return hosts.toSorted((first, second) => {
+    const zoneOrder = zones.indexOf(first.zone) - zones.indexOf(second.zone);
+    return zoneOrder !== 0 ? zoneOrder : naturalCollator.compare(first.name, second.name);
+  });
 }
 
 /** The fields that tell hosts apart. Two hosts may share a name or, with VPCs, an address. */

@@ -25,7 +25,9 @@ export function isSameCluster(
   other: ClusterSpec | AddressedCluster,
 ): boolean | undefined {
   if (!mayHaveKey(other, getClusterKey(cluster))) return false;
-  const addresses = listServerAddresses(other);
-  if (other.obClusterId !== cluster.obClusterId || addresses.length === 0) return undefined;
-  return listServerAddresses(cluster).some((address) => addresses.includes(address));
+
+  const otherAddresses = listServerAddresses(other);
+  if (other.obClusterId !== cluster.obClusterId || otherAddresses.length === 0) return undefined;
+
+  return listServerAddresses(cluster).some((address) => otherAddresses.includes(address));
 }

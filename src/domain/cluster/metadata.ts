@@ -21,8 +21,11 @@ export function assessMetadataSuspicion(
 ): MetadataSuspicion {
   const isMetadataName = (candidate: string) => METADATA_NAMES.includes(candidate.toLowerCase());
   if (isMetadataName(name)) return { kind: 'suspected' };
+
   const tenant = [...(tenantNames ?? []), ...listedTenants].find(isMetadataName);
   if (tenant !== undefined) return { kind: 'suspected', tenant };
+
+  // OCP's cluster list may omit tenants, so only the complete list rules the suspicion out.
   return { kind: tenantNames === undefined ? 'unknown' : 'none' };
 }
 

@@ -47,19 +47,36 @@ export function findCurrentSubtask(task: Task | undefined): Subtask | undefined 
 const DEFAULT_TIMEOUT_SECONDS = 1_800;
 
 /**
- * Returns since when an unfinished task has been at its step, if that exceeds the time limit.
+ * Returns since when an unfinished task has been at its current step, if that exceeds the step's time limit.
  *
  * @param notBefore The time of the migration's last event, because a retried subtask may keep its first start time.
+ * @returns A time in ISO 8601; `undefined` if the task is not slow.
  */
 export function findSlowSince(task: Task, notBefore: string | undefined, now: Date): string | undefined {
   if (task.state !== 'running' && task.state !== 'unknown') return undefined;
-  const { startTime, timeoutSeconds } = findCurrentSubtask(task) ?? {};
-  const stepTimes = startTime ? [startTime] : task.subtasks.map(({ finishTime }) => finishTime);
-  const since = Math.max(
-    ...[notBefore, task.startTime, ...stepTimes].map((time = '') => Date.parse(time) || 0),
-  );
-  const limitSeconds = (startTime ? timeoutSeconds : undefined) ?? DEFAULT_TIMEOUT_SECONDS;
-  return now.getTime() - since >= limitSeconds * 1_000 ? new Date(since).toISOString() : undefined;
+
+  // A subtask that has started is timed from then, against its own limit. Otherwise, the step began when the last
+  // subtask finished, and the default limit applies.
+  const subtask = findCurrentSubtask(task);
+  const progressTimes = [notBefore, task.startTime];
+  let limitSeconds = DEFAULT_TIMEOUT_SECONDS;
+  if (subtask?.startTime) {
+    progressTimes.push(subtask.startTime);
+    limitSeconds = subtask.timeoutSeconds ?? DEFAULT_TIMEOUT_SECONDS;
+  } else {
+    progressTimes.push(...task.subtasks.map(({ finishTime }) => finishTime));
+  }
+
+  // The latest sign of progress counts.
+  const sinceMs = Math.max(...progressTimes.map(toEpochMs));
+  const isSlow = now.getTime() - sinceMs >= limitSeconds * 1_000;
+  return isSlow ? new Date(sinceMs).toISOString() : undefined;
+}
+
+/** Parses a time. One that is missing or invalid becomes 0, so that any real time is later. */
+function toEpochMs(time: string | undefined): number {
+  const epochMs = Date.parse(time ?? '');
+  return Number.isNaN(epochMs) ? 0 : epochMs;
 }
 
 /** The current or latest task of one of a request's migrations. */

@@ -4,8 +4,12 @@ import { namesSchema } from '../../lib/schemas.ts';
 import { databaseAccountSchema } from './database-account.ts';
 
 /** Defines one member of a union of codes with parameters. */
-export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(code: Code, shape: Shape) =>
-  z.object({ code: z.literal(code), ...shape });
+export function defineCode<Code extends string, Shape extends z.ZodRawShape>(
+  code: Code,
+  shape: Shape,
+): z.ZodObject<z.core.util.Writeable<{ code: z.ZodLiteral<Code> } & Shape>> {
+  return z.object({ code: z.literal(code), ...shape });
+}
 
 /** Stands in for a code that a later release has added. Its parameters are dropped. */
 export const unrecognizedCodeSchema = defineCode('unrecognized', { storedCode: z.string() });
@@ -20,14 +24,18 @@ const anyCodeSchema = z.object({ code: z.string() });
  */
 export function withUnrecognizedCodes<Member extends z.ZodObject<{ code: z.ZodLiteral<string> }>>(
   union: z.ZodDiscriminatedUnion<readonly Member[]>,
-) {
+): z.ZodPreprocess<z.ZodDiscriminatedUnion<readonly Member[]>> {
   const knownCodes = new Set(union.options.map(({ shape }) => shape.code.value));
   return z.preprocess((value) => {
     const code = anyCodeSchema.safeParse(value).data?.code;
-    return code === undefined || knownCodes.has(code) ? value : { code: 'unrecognized', storedCode: code };
+
+    // A value without any code is left for the union to reject.
+    if (code === undefined || knownCodes.has(code)) return value;
+    return { code: 'unrecognized', storedCode: code };
   }, union);
 }
 
+/** An OCP's name. */
 const ocp = z.string();
 /** A cluster key, `name:obClusterId`. */
 const cluster = z.string();
@@ -68,8 +76,7 @@ const knownCauseSchema = z.discriminatedUnion('code', [
   defineCode('already-requested', { requestId: z.string() }),
   /** Another request is migrating a cluster with the same key to or from `ocp`. */
   defineCode('name-reserved', { ocp, requestId: z.string() }),
-  /** The form has no room for another password field. */
-  // Only requests from version 4 have skipped a cluster for this reason.
+  /** The form had no room for another password field. Only requests from version 4 have this cause. */
   defineCode('different-password', {}),
 
   // Prechecks

@@ -60,6 +60,7 @@ export const failureSchema = z.object({
   certainty: certaintySchema.optional(),
   /** The name of the OCP that the failure concerns. */
   ocp: z.string().optional(),
+  /** OCP's own error code, such as `OBE11034`. */
   code: z.string().optional(),
   /** Set when the failure did not come from an OCP. */
   origin: z.enum(['slack', 'moveout']).optional(),
@@ -69,7 +70,12 @@ export type Failure = Readonly<z.infer<typeof failureSchema>>;
 
 /** Returns only the fields that describe a failure, so that it can explain another without classifying it. */
 export function getFailureDescription({ cause, message, detail }: Failure): Failure {
-  return { ...(cause && { cause }), ...(message && { message }), ...(detail && { detail }) };
+  // Empty fields are left out, so that spreading the result into another failure does not erase that one's.
+  const description: z.infer<typeof failureSchema> = {};
+  if (cause) description.cause = cause;
+  if (message) description.message = message;
+  if (detail) description.detail = detail;
+  return description;
 }
 
 const failedSubtaskSchema = z.object({
@@ -97,12 +103,13 @@ export function isCredentialFailure(failure?: Failure): boolean {
 
 /**
  * Whether OCP has tried a database password and failed, so that repeating the attempt could lock the account.
- * A password that is missing was not tried.
+ * A password that is missing was not tried. Its failure has one of these kinds too, but no certainty.
  */
 export function isFailedLogin({ kind, certainty }: Failure = {}): boolean {
   return (kind === 'wrong-password' || kind === 'wrong-proxyro-password') && certainty !== undefined;
 }
 
+/** The result of a check that did not pass. */
 export interface FailedCheck {
   readonly failure: Failure;
 }
