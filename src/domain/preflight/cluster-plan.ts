@@ -17,30 +17,50 @@ import { createBackupSpec } from './backup-forecast.ts';
 import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
 import { listProxiesMovingFirst } from './proxy-plan.ts';
 
-/** Builds the spec for one cluster. Of the checked hosts, only those classified as `delete` are deleted. */
+/**
+ * Builds the spec for one cluster, which is what the approvers see and the most that Moveout then does.
+ *
+ * @param deleteHostIds The hosts that the requester has checked in the form.
+ */
 export function createClusterSpec(
   facts: ClusterFacts,
   deleteHostIds: readonly number[],
   plan: MigrationPlan,
 ): ClusterSpec {
   const { cluster } = facts;
-  const { id, name, obClusterId, type, status, obVersion, proxyClusters } = cluster;
-  const hosts = sortHosts(cluster).map((host) => ({ ...host, isOffline: isOffline(host) || undefined }));
-  const deletable = hosts.filter((host) => classifyHost(host, facts).kind === 'delete');
-  const chosen = deletable.filter((host) => deleteHostIds.includes(host.id));
-  const markRetained = (host: (typeof hosts)[number]): HostRef => {
-    if (classifyHost(host, facts).kind === 'unknown') return { ...host, isUseUnknown: true };
-    const isDeletedIfOnline = plan.target !== undefined && isOffline(host) && deletable.includes(host);
-    return isDeletedIfOnline ? { ...host, deleteIfOnline: true } : host;
-  };
-  const retainedHosts = hosts.filter((host) => !chosen.includes(host)).map(markRetained);
-  const warnings = runPreflight(facts, plan).flatMap((finding) =>
-    finding.level === 'warning' ? [finding.warning] : [],
-  );
-  const mayDeleteHosts = chosen.length > 0 || retainedHosts.some((host) => host.deleteIfOnline);
+
+  // Decide what happens to each host. `isOffline` is a stored flag, and those are never `false`.
+  const hostsToDelete: HostRef[] = [];
+  const retainedHosts: HostRef[] = [];
+  for (const host of sortHosts(cluster)) {
+    const hostRef: HostRef = { ...host, isOffline: isOffline(host) ? true : undefined };
+    const disposition = classifyHost(host, facts);
+    const isDeletable = disposition.kind === 'delete';
+
+    if (isDeletable && deleteHostIds.includes(host.id)) {
+      hostsToDelete.push(hostRef);
+    } else if (isDeletable && isOffline(host) && plan.target !== undefined) {
+      // The target takes a cluster over only after its online hosts were deleted from the source. So the approval
+      // must cover an unchecked offline host too, in case it comes back.
+      retainedHosts.push({ ...hostRef, deleteIfOnline: true });
+    } else if (disposition.kind === 'unknown') {
+      retainedHosts.push({ ...hostRef, isUseUnknown: true });
+    } else {
+      retainedHosts.push(hostRef);
+    }
+  }
+
+  // The spec keeps only the warnings of the preflight checks, and not their blockers.
+  const findings = runPreflight(facts, plan);
+  const warnings = findings.filter((finding) => finding.level === 'warning').map(({ warning }) => warning);
+
+  // A rollback adds the deleted hosts to the source again, for which the source needs an SSH credential.
+  const mayDeleteHosts = hostsToDelete.length > 0 || retainedHosts.some((host) => host.deleteIfOnline);
   if (mayDeleteHosts && plan.hasSourceSshCredential === false) {
     warnings.push({ code: 'rollback-needs-credential', ocp: cluster.ocp });
   }
+
+  const { id, name, obClusterId, type, status, obVersion, proxyClusters } = cluster;
   return {
     id,
     name,
@@ -49,7 +69,7 @@ export function createClusterSpec(
     status,
     obVersion,
     proxyClusters,
-    hostsToDelete: chosen,
+    hostsToDelete,
     retainedHosts,
     backups: createBackupSpec(facts, plan),
     warnings,
@@ -87,19 +107,29 @@ export function toExcludedClusters(
  * Lists the OBProxy clusters linked to these clusters, ignoring standbys; `undefined` if OCP did not report
  * them.
  */
-export function listLinkedProxies(clusters: readonly Pick<Cluster, 'type' | 'proxyClusters'>[]) {
+export function listLinkedProxies(
+  clusters: readonly Pick<Cluster, 'type' | 'proxyClusters'>[],
+): string[] | undefined {
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
   if (primaries.some(({ proxyClusters }) => proxyClusters === undefined)) return undefined;
   return primaries.flatMap(({ proxyClusters }) => proxyClusters ?? []);
 }
 
-/** Whether the source should retain a cluster's address, for an OBProxy that may still ask for it. A standby's never is. */
+/**
+ * Whether the source should retain a cluster's address, for an OBProxy that may still ask for it.
+ *
+ * @param approved The cluster as it was approved. Only the OBProxies that it had then count.
+ * @param current The cluster as the source reports it now. A standby's address is never retained.
+ */
 export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, current: Cluster): boolean {
   if (!spec.keepClusterInfo || current.type === 'STANDBY') return false;
+
+  // If the source did not report the cluster's links, it may have an OBProxy.
   if (approved.proxyClusters === undefined) return true;
 
-  const gone = listProxiesMovingFirst(spec.proxies).map(({ name }) => name);
-  return approved.proxyClusters.some((name) => !gone.includes(name));
+  // An OBProxy that moves first has left the source by now, so only the others need the address.
+  const departedProxies = listProxiesMovingFirst(spec.proxies).map(({ name }) => name);
+  return approved.proxyClusters.some((name) => !departedProxies.includes(name));
 }
 
 /** Finds the cluster of a request that user input names; see {@link matchesClusterName}. */

@@ -6,6 +6,7 @@
  * https://github.com/oceanbase/ocp-doc.
  */
 
+import { uniq } from 'es-toolkit';
 import { getClusterKey, listManagedClusters } from '../cluster/cluster.ts';
 import { assessMetadataSuspicion, looksLikeMetadataCluster } from '../cluster/metadata.ts';
 import { listHostedProxies, type ProxySpec } from '../cluster/proxy.ts';
@@ -15,20 +16,22 @@ import type { ClusterFacts } from './preflight.ts';
 /**
  * Records each OBProxy that the source links to one of the requested clusters, or that runs on one of their hosts.
  *
- * @param suspectedKeys Suspected metadata clusters that the facts of the requested clusters may not reveal.
+ * @param target The target's name; `undefined` if the request only moves clusters out.
+ * @param suspectedKeys The keys of suspected metadata clusters that the facts of the requested clusters may not reveal.
  */
 export function planProxies(
   requested: readonly ClusterFacts[],
   target: string | undefined,
   suspectedKeys: readonly string[] = [],
 ): ProxySpec[] {
-  const names = new Set(requested.flatMap(listProxyNames));
-  return [...names].map((name) => {
-    const members = requested.filter((facts) => listProxyNames(facts).includes(name));
-    return createProxySpec(name, members, target, suspectedKeys);
+  const proxyNames = uniq(requested.flatMap(listProxyNames));
+  return proxyNames.map((name) => {
+    const affected = requested.filter((facts) => listProxyNames(facts).includes(name));
+    return createProxySpec(name, affected, target, suspectedKeys);
   });
 }
 
+/** Lists the OBProxies that a cluster has according to the OBProxy list, its own record, or its hosts' services. */
 function listProxyNames({ cluster, proxies = [] }: ClusterFacts): string[] {
   const linked = proxies.filter(({ serves }) => serves.includes(getClusterKey(cluster)));
   return [
@@ -38,34 +41,47 @@ function listProxyNames({ cluster, proxies = [] }: ClusterFacts): string[] {
   ];
 }
 
+/**
+ * Records what the source knows about one OBProxy, and decides whether it leaves before or after its clusters.
+ *
+ * @param affected The facts of the requested clusters that it serves, or on whose hosts it runs.
+ */
 function createProxySpec(
   name: string,
-  members: readonly ClusterFacts[],
+  affected: readonly ClusterFacts[],
   target: string | undefined,
   suspectedKeys: readonly string[],
 ): ProxySpec {
-  const clusters = members.map(({ cluster }) => cluster);
-  const listed = members.flatMap(({ proxies = [] }) => proxies).find((proxy) => proxy.name === name);
-  const linked = clusters.filter(({ proxyClusters }) => proxyClusters?.includes(name));
-  const serves = [...new Set([...(listed?.serves ?? []), ...linked.map(getClusterKey)])];
-  const suspected = [...suspectedKeys, ...members.flatMap(listMetadataClusters)];
+  const clusters = affected.map(({ cluster }) => cluster);
 
-  // Without a target, a shared host stays in the source, so it does not affect the order.
+  // Collect the clusters that it serves. Its entry in the source's OBProxy list also has those outside the request.
+  // That list may be unreadable, so the requested clusters that name the OBProxy themselves are added.
+  const entry = affected.flatMap(({ proxies = [] }) => proxies).find((proxy) => proxy.name === name);
+  const linkedClusters = clusters.filter(({ proxyClusters }) => proxyClusters?.includes(name));
+  const serves = uniq([...(entry?.serves ?? []), ...linkedClusters.map(getClusterKey)]);
+
+  // If it serves a metadata cluster, the source may reach its own data through it; see `findMetadataBlocker`.
+  const metadataKeys = [...suspectedKeys, ...affected.flatMap(listMetadataClusters)];
+  const metadataClusters = serves.filter((key) => metadataKeys.includes(key));
+
+  // The clusters can leave first if the source can retain their addresses for the OBProxy, and if the target then gets
+  // no host on which the OBProxy runs. Without a target, a shared host stays in the source, so it does not matter.
   const sharedHosts = clusters
     .flatMap(({ hosts }) => hosts)
     .filter((host) => listHostedProxies(host).includes(name));
   const mustVacateHosts = target !== undefined && sharedHosts.length > 0;
-  const canRetainAddresses = members.every(({ hasMoveOutOptions }) => hasMoveOutOptions);
+  const canRetainAddresses = affected.every(({ hasMoveOutOptions }) => hasMoveOutOptions);
+  const order = canRetainAddresses && !mustVacateHosts ? 'clusters-first' : 'proxy-first';
 
   return {
     name,
-    workMode: listed?.workMode,
-    servers: (listed?.servers ?? []).map(({ ip, sqlPort }) => ({ ip, sqlPort })),
+    workMode: entry?.workMode,
+    servers: (entry?.servers ?? []).map(({ ip, sqlPort }) => ({ ip, sqlPort })),
     serves,
-    metadataClusters: serves.filter((key) => suspected.includes(key)),
+    metadataClusters,
     requestedClusters: clusters.map(getClusterKey),
-    sharedHostIds: [...new Set(sharedHosts.map(({ id }) => id))],
-    order: canRetainAddresses && !mustVacateHosts ? 'clusters-first' : 'proxy-first',
+    sharedHostIds: uniq(sharedHosts.map(({ id }) => id)),
+    order,
   };
 }
 
@@ -77,6 +93,7 @@ function listMetadataClusters({ cluster, tenantNames, listings }: ClusterFacts):
   return suspected.map(getClusterKey);
 }
 
+/** Lists the OBProxies that must leave the source before their clusters do. */
 export function listProxiesMovingFirst(proxies: readonly ProxySpec[] = []): ProxySpec[] {
   return proxies.filter(({ order }) => order === 'proxy-first');
 }
@@ -116,14 +133,17 @@ export function orderByProxyGroup(
   migrations: readonly (readonly ClusterFacts[])[],
   proxies: readonly ProxySpec[],
 ): (readonly ClusterFacts[])[] {
-  const keys = migrations.map((migration) => migration.map(({ cluster }) => getClusterKey(cluster)));
-  const indexes = new Set<number>();
-  for (const index of keys.keys()) {
-    if (indexes.has(index)) continue;
-    for (const member of findProxyGroup(keys, proxies, index).migrations) indexes.add(member);
+  const clusterKeys = migrations.map((migration) => migration.map(({ cluster }) => getClusterKey(cluster)));
+
+  // The first migration of a group brings the others along, so that its OBProxies are out only briefly. For example,
+  // if migrations 0 and 2 share an OBProxy, the order is 0, 2, 1. A set keeps the order in which it was filled.
+  const order = new Set<number>();
+  for (const index of clusterKeys.keys()) {
+    if (order.has(index)) continue;
+    for (const member of findProxyGroup(clusterKeys, proxies, index).migrations) order.add(member);
   }
 
-  return [...indexes].map((index) => migrations[index]).filter((migration) => migration !== undefined);
+  return [...order].map((index) => migrations[index]).filter((migration) => migration !== undefined);
 }
 
 /** OBProxies that move out together, and the indexes of the migrations that run while they are out. */
@@ -143,20 +163,23 @@ export function findProxyGroup(
   proxies: readonly ProxySpec[] | undefined,
   index: number,
 ): ProxyGroup {
-  const concerns = (proxy: ProxySpec, member: number) =>
-    proxy.requestedClusters.some((key) => migrations[member]?.includes(key));
-  const members = new Set([index]);
-  const found = new Set<ProxySpec>();
+  const mustMoveBefore = (proxy: ProxySpec, migrationIndex: number) =>
+    proxy.requestedClusters.some((key) => migrations[migrationIndex]?.includes(key));
 
-  // A set's iterator also visits the members that are added during the loop.
+  // Grow the group from this one migration. Each member brings in its OBProxies, and each OBProxy brings in its other
+  // migrations. The loop reaches those too, because a set's iterator also visits what is added on the way.
+  const members = new Set([index]);
+  const groupProxies = new Set<ProxySpec>();
   for (const member of members) {
     for (const proxy of listProxiesMovingFirst(proxies)) {
-      if (found.has(proxy) || !concerns(proxy, member)) continue;
-      found.add(proxy);
-      for (const other of migrations.keys()) {
-        if (concerns(proxy, other)) members.add(other);
+      if (groupProxies.has(proxy) || !mustMoveBefore(proxy, member)) continue;
+
+      groupProxies.add(proxy);
+      for (const otherIndex of migrations.keys()) {
+        if (mustMoveBefore(proxy, otherIndex)) members.add(otherIndex);
       }
     }
   }
-  return { proxies: [...found], migrations: [...members].sort((first, second) => first - second) };
+
+  return { proxies: [...groupProxies], migrations: [...members].sort((first, second) => first - second) };
 }
