@@ -1,5 +1,6 @@
 /** Checks where a cluster is after its migration, and whether it has its backups. */
 
+import { difference } from 'es-toolkit';
 import { getRecordedStates } from '../backup/backup-setup.ts';
 import { getVerdict } from '../backup/strategy-state.ts';
 import { type ClusterSummary, getClusterKey } from '../cluster/cluster.ts';
@@ -10,7 +11,14 @@ import { LOCATION_BY_OUTCOME, listOcpsAt } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { checkBackups } from './backup-check.ts';
-import { classifyPresence, hasEmptyList, isManaging, mayHaveCluster } from './presence.ts';
+import {
+  classifyPresence,
+  type Expectation,
+  hasEmptyList,
+  isManaging,
+  mayHaveCluster,
+  type Presence,
+} from './presence.ts';
 import type { ReadSource, Snapshot } from './snapshot.ts';
 import { readEach } from './snapshot.ts';
 
@@ -21,7 +29,7 @@ export interface CheckSubject {
   readonly clusterSpec: ClusterSpec;
 }
 
-/** A successful read of a cluster. */
+/** The result of a check, and how far it can be believed. The engine decides whether to store it. */
 export interface CheckReading {
   readonly check: ClusterCheck;
   /** OCP's lists can be stale, so a change that may be for the worse counts only once it has lasted. */
@@ -30,43 +38,172 @@ export interface CheckReading {
   readonly isListEmpty: boolean;
 }
 
+/** What one OCP says about the cluster. */
+interface OcpAnswer {
+  readonly ocpName: string;
+  readonly presence: Presence;
+  /** Whether that OCP manages the cluster; `undefined` if it has given no clear answer. */
+  readonly isManaged: boolean | undefined;
+}
+
+/** What the answers of all OCPs together say about the cluster. */
+interface Whereabouts {
+  /** The names of the OCPs that manage it; `undefined` if an answer that matters is missing. */
+  readonly managers: readonly string[] | undefined;
+  /** Its entry in the OCP that manages it, if it is certain that exactly one does. */
+  readonly entry: ClusterSummary | undefined;
+  /** Whether any OCP has clearly gained or lost it, compared with {@link listExpectedOcps}. */
+  readonly hasMoved: boolean;
+}
+
 /**
- * Checks a cluster in all configured OCPs.
+ * Checks in all configured OCPs where a cluster is, and whether it has its backups there.
  *
- * @returns `undefined` if a read that matters has failed, and no other one contradicts the last result.
+ * @returns `undefined` if a read that matters has failed, and no other one contradicts the last result. For example,
+ * `payments` was migrated to sh, which is unreachable now, and no other OCP lists it. The last result then stays.
  */
 export function checkCluster(
   snapshot: Snapshot,
   sources: readonly ReadSource[],
   subject: CheckSubject,
 ): CheckReading | undefined {
-  const { request, migration, clusterSpec } = subject;
-  const { source } = request.spec;
-  const key = getClusterKey(clusterSpec);
-  const last = request.checks[key];
-  const { ocps, silentOcps, entry, hasMoved, isListEmpty } = readManagers(snapshot, sources, subject);
-  if (ocps === undefined && !hasMoved) return undefined;
+  const { request, clusterSpec } = subject;
+  const lastCheck = request.checks[getClusterKey(clusterSpec)];
+  const expectedOcps = listExpectedOcps(subject);
+
+  // Ask every OCP whether it manages the cluster.
+  const answers = readEach(sources, (source) => readAnswer(snapshot, source, subject, expectedOcps));
+  const whereabouts = combineAnswers(answers, expectedOcps);
+  const { managers, entry, hasMoved } = whereabouts;
+  if (managers === undefined && !hasMoved) return undefined;
 
   // A takeover assigns a new ID, which reveals a cluster that has left and returned between two checks.
-  const isOriginal =
-    entry === undefined
-      ? ocps === undefined || ocps.includes(source)
-      : entry.ocp === source && entry.id === clusterSpec.id;
-  const hasLeft = last?.hasLeft || migration.history.departed.includes(key) || !isOriginal;
-  const hasNewEntry = entry !== undefined && last?.clusterId !== undefined && last.clusterId !== entry.id;
-  const earlier = hasMoved || hasNewEntry ? undefined : last;
-  const observed = hasLeft && entry ? checkEntry(snapshot, subject, entry, earlier) : { backups: {} };
-  const hasArrived = listExpectedOcps(subject).length === 0 && entry !== undefined && entry.ocp !== source;
-  return {
-    check: { ...(ocps && { ocps }), ...(silentOcps.length > 0 && { silentOcps }), hasLeft, ...observed },
-    needsSecondRead: hasMoved ? !hasArrived : hasNewEntry,
-    isListEmpty,
-  };
+  const lastId = lastCheck?.clusterId;
+  const hasNewEntry = entry !== undefined && lastId !== undefined && entry.id !== lastId;
+
+  // A move-out deletes a cluster's strategies. So they need a check only once it has left the source, and what the
+  // last check found no longer applies if it has moved since.
+  const hasLeft = hasEverLeftSource(subject, whereabouts);
+  let backupCheck: EntryCheck = { backups: {} };
+  if (hasLeft && entry !== undefined) {
+    const applicableCheck = hasMoved || hasNewEntry ? undefined : lastCheck;
+    backupCheck = checkEntry(snapshot, subject, entry, applicableCheck);
+  }
+
+  // A property that is `undefined` would make this check differ from its stored copy, so these two are left out.
+  const location: { ocps?: readonly string[]; silentOcps?: readonly string[] } = {};
+  const silentOcps = listSilentOcps(subject, answers);
+  if (managers !== undefined) location.ocps = managers;
+  if (silentOcps.length > 0) location.silentOcps = silentOcps;
+
+  // Any change may come from a stale list. Only one for the better is believed at once: an unmanaged cluster has
+  // arrived in a new OCP. If it is back in the source, that list may simply be from before the move-out.
+  const hasArrived = expectedOcps.length === 0 && entry !== undefined && entry.ocp !== request.spec.source;
+  const needsSecondRead = hasMoved ? !hasArrived : hasNewEntry;
+  const isListEmpty = answers.some(
+    ({ ocpName, presence }) => expectedOcps.includes(ocpName) && hasEmptyList(presence),
+  );
+
+  return { check: { ...location, hasLeft, ...backupCheck }, needsSecondRead, isListEmpty };
 }
+
+/** Lists the names of the OCPs that managed a cluster at its last check, or else at the end of its migration. */
+export function listExpectedOcps({ request, migration, clusterSpec }: CheckSubject): readonly string[] {
+  const key = getClusterKey(clusterSpec);
+  const lastManagers = request.checks[key]?.ocps;
+  if (lastManagers !== undefined) return lastManagers;
+
+  const { outcome = 'handed-off', knownLocations, history } = migration;
+  if (outcome !== 'handed-off') return listOcpsAt(request.spec, LOCATION_BY_OUTCOME[outcome]);
+
+  // A hand-off can happen anywhere, so the cluster is expected where it was last seen. Only the stall records that
+  // the source and the target both managed it.
+  const wasManagedTwice = history.stall?.locations?.[key] === 'both';
+  return listOcpsAt(request.spec, wasManagedTwice ? 'both' : knownLocations[key]);
+}
+
+/** Reads whether one OCP manages the cluster. */
+function readAnswer(
+  snapshot: Snapshot,
+  source: ReadSource,
+  { request, clusterSpec }: CheckSubject,
+  expectedOcps: readonly string[],
+): OcpAnswer {
+  const ocpName = source.ocp;
+  let location: Expectation['location'] = 'elsewhere';
+  if (expectedOcps.includes(ocpName)) location = 'here';
+  else if (ocpName === request.spec.source) location = 'released';
+
+  const presence = classifyPresence(snapshot, source, clusterSpec, { location });
+
+  // An OCP that lists no clusters at all counts as not having this one. It may only be restarting, so the engine
+  // waits longer before it believes that; see `CheckReading.isListEmpty`.
+  if (hasEmptyList(presence)) return { ocpName, presence, isManaged: false };
+
+  // An OCP that has released the cluster may have been decommissioned since, so its silence counts as a no.
+  if (location === 'released' && !mayHaveCluster(presence)) return { ocpName, presence, isManaged: false };
+
+  return { ocpName, presence, isManaged: isManaging(presence) };
+}
+
+/** Concludes from the answers of all configured OCPs which of them manage the cluster. */
+function combineAnswers(answers: readonly OcpAnswer[], expectedOcps: readonly string[]): Whereabouts {
+  const clearAnswers = answers.filter(({ isManaged }) => isManaged !== undefined);
+  const managers = clearAnswers.filter(({ isManaged }) => isManaged);
+  const hasMoved = clearAnswers.some(
+    ({ ocpName, isManaged }) => isManaged !== expectedOcps.includes(ocpName),
+  );
+
+  // The OCPs that should have the cluster must always answer. The others must only if no OCP has claimed it, because
+  // any of them may then have taken it over.
+  const requiredOcps = [...expectedOcps];
+  if (managers.length === 0) requiredOcps.push(...answers.map(({ ocpName }) => ocpName));
+
+  const isCertain = requiredOcps.every((name) => clearAnswers.some(({ ocpName }) => ocpName === name));
+  if (!isCertain) return { managers: undefined, entry: undefined, hasMoved };
+
+  const entry = managers.length === 1 ? managers[0]?.presence.entry : undefined;
+  return { managers: managers.map(({ ocpName }) => ocpName), entry, hasMoved };
+}
+
+/** Whether the cluster has left the source at any time, even if it is back now. */
+function hasEverLeftSource(
+  { request, migration, clusterSpec }: CheckSubject,
+  { managers, entry }: Whereabouts,
+): boolean {
+  const { source } = request.spec;
+  const key = getClusterKey(clusterSpec);
+  if (request.checks[key]?.hasLeft || migration.history.departed.includes(key)) return true;
+
+  // A takeover assigns a new ID, so another ID in the source means that the cluster has left and returned.
+  if (entry !== undefined) return entry.ocp !== source || entry.id !== clusterSpec.id;
+
+  // No OCP manages it, or several do, or that is unknown. An unknown location proves nothing.
+  return managers !== undefined && !managers.includes(source);
+}
+
+/** Lists the OCPs that an operator went on without, and that have not given a clear answer since. */
+function listSilentOcps(
+  { request, migration, clusterSpec }: CheckSubject,
+  answers: readonly OcpAnswer[],
+): string[] {
+  const lastCheck = request.checks[getClusterKey(clusterSpec)];
+  const doubtedOcps = lastCheck === undefined ? migration.history.doubtedOcps : lastCheck.silentOcps;
+
+  // An empty list removes no doubt, because an OCP that is restarting returns one.
+  const answeringOcps = answers
+    .filter(({ presence }) => presence.kind !== 'unknown' && !hasEmptyList(presence))
+    .map(({ ocpName }) => ocpName);
+  return difference(doubtedOcps ?? [], answeringOcps);
+}
+
+/** The part of a check that is about the cluster's backups in the one OCP that manages it. */
+type EntryCheck = Pick<ClusterCheck, 'clusterId' | 'backups' | 'needsFirstBackup'>;
 
 /**
  * Checks the backups of a cluster that exactly one OCP has taken over.
  *
+ * @param entry The cluster in that OCP's list.
  * @param lastCheck `undefined` if there is none, or if the cluster has moved since.
  */
 function checkEntry(
@@ -74,61 +211,14 @@ function checkEntry(
   { migration: { history }, clusterSpec }: CheckSubject,
   entry: ClusterSummary,
   lastCheck: ClusterCheck | undefined,
-): Pick<ClusterCheck, 'clusterId' | 'backups' | 'needsFirstBackup'> {
+): EntryCheck {
+  // Start from what the migration has stored about each strategy, and add what the last check found. If that check
+  // could not read a strategy, it must not hide what was stored, such as a task that is still running.
   const lastStates = { ...getRecordedStates(history.backupSetups[getClusterKey(clusterSpec)], entry) };
   for (const [scope, state] of Object.entries(lastCheck?.backups ?? {})) {
-    // A failed read must not hide what the migration has stored, such as a task that is still running.
     if (getVerdict(state) !== 'backups-unknown') lastStates[scope] = state;
   }
 
   const strategies = listPreviousStrategies(history, clusterSpec);
   return { clusterId: entry.id, ...checkBackups(snapshot, { entry, strategies, lastStates }, lastCheck) };
-}
-
-/** Lists the OCPs that managed a cluster at its last check, or else at the end of its migration. */
-export function listExpectedOcps({
-  request: { spec, checks },
-  migration,
-  clusterSpec,
-}: CheckSubject): readonly string[] {
-  const { outcome = 'handed-off', knownLocations, history } = migration;
-  const key = getClusterKey(clusterSpec);
-  const lastSeen = history.stall?.locations?.[key] === 'both' ? 'both' : knownLocations[key];
-  return (
-    checks[key]?.ocps ?? listOcpsAt(spec, outcome === 'handed-off' ? lastSeen : LOCATION_BY_OUTCOME[outcome])
-  );
-}
-
-function listDoubtedOcps({ request, migration, clusterSpec }: CheckSubject): readonly string[] {
-  const last = request.checks[getClusterKey(clusterSpec)];
-  return (last ? last.silentOcps : migration.history.doubtedOcps) ?? [];
-}
-
-function readManagers(snapshot: Snapshot, sources: readonly ReadSource[], subject: CheckSubject) {
-  const expected = listExpectedOcps(subject);
-  const reports = readEach(sources, (source) => {
-    const { ocp } = source;
-    const otherwise = ocp === subject.request.spec.source ? 'released' : 'elsewhere';
-    const location = expected.includes(ocp) ? 'here' : otherwise;
-    const presence = classifyPresence(snapshot, source, subject.clusterSpec, { location });
-    // An OCP that has released the cluster may have been decommissioned since.
-    const isGone = hasEmptyList(presence) || (location === 'released' && !mayHaveCluster(presence));
-    return { ocp, presence, isManaged: isGone ? false : isManaging(presence) };
-  });
-  const answers = reports.filter(({ isManaged }) => isManaged !== undefined);
-  const managers = answers.filter(({ isManaged }) => isManaged);
-  const mustAnswer = managers.length > 0 ? expected : [...expected, ...sources.map(({ ocp }) => ocp)];
-  const isCertain = mustAnswer.every((name) => answers.some(({ ocp }) => ocp === name));
-  return {
-    ocps: isCertain ? managers.map(({ ocp }) => ocp) : undefined,
-    silentOcps: listDoubtedOcps(subject).filter(
-      (name) =>
-        !reports.some(
-          ({ ocp, presence }) => ocp === name && presence.kind !== 'unknown' && !hasEmptyList(presence),
-        ),
-    ),
-    entry: isCertain && managers.length === 1 ? managers[0]?.presence.entry : undefined,
-    hasMoved: answers.some(({ ocp, isManaged }) => isManaged !== expected.includes(ocp)),
-    isListEmpty: reports.some(({ ocp, presence }) => expected.includes(ocp) && hasEmptyList(presence)),
-  };
 }

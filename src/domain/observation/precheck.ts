@@ -1,7 +1,6 @@
 /** The rules for an OCP's takeover precheck: through which hosts to try it, and what its result means. */
 
-import { uniq } from 'es-toolkit';
-import { sortBy } from '../../lib/sorting.ts';
+import { difference, partition, uniq, uniqBy } from 'es-toolkit';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey, isMovedOut, mayHaveKey } from '../cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
@@ -43,16 +42,22 @@ export type PrecheckStage =
 /** A working cluster has a majority of its zones, so one of three hosts in different zones must respond. */
 const MAX_PRECHECK_HOSTS = 3;
 
-/** Selects the hosts through which to try the precheck, preferring one per zone and those that are online. */
+/** Selects the hosts through which to try the precheck: one of each zone first, and online ones before offline ones. */
 export function selectPrecheckHosts(clusterSpec: ClusterSpec): readonly HostRef[] {
-  const hosts = sortBy(listSpecHosts(clusterSpec), ({ isOffline = false }) => Number(isOffline));
-  const isFirstInZone = (host: HostRef) => hosts.find(({ zone }) => zone === host.zone) === host;
-  return sortBy(hosts, (host) => Number(!isFirstInZone(host))).slice(0, MAX_PRECHECK_HOSTS);
+  const [offline, online] = partition(listSpecHosts(clusterSpec), ({ isOffline }) => isOffline === true);
+  const hosts = [...online, ...offline];
+
+  const onePerZone = uniqBy(hosts, ({ zone }) => zone);
+  return [...onePerZone, ...difference(hosts, onePerZone)].slice(0, MAX_PRECHECK_HOSTS);
 }
 
-/** Whether the other hosts would get the same result. After a guess they might not: this host may be unreachable. */
+/** Whether a precheck that has failed through one host would fail in the same way through the others. */
 export function isConclusive({ certainty }: Failure, { cluster }: PrecheckResult): boolean {
-  return certainty === undefined ? cluster !== undefined : certainty === 'definite';
+  // A guess, such as a probably wrong password, may only mean that this host is unreachable.
+  if (certainty !== undefined) return certainty === 'definite';
+
+  // Any other failure counts if the cluster has responded, because this host then works.
+  return cluster !== undefined;
 }
 
 /** The settings with which an OCP adds the hosts that it does not know, or why Moveout cannot give it any. */
@@ -101,71 +106,109 @@ export function resolveNewHostParams(
   return { kind: 'resolved', params: { credentialId, typeId: hostTypeId, sshPort } };
 }
 
+/**
+ * Interprets the result of an OCP's precheck.
+ *
+ * @returns Why the takeover would fail; `undefined` if OCP has no objection, or only ones that the next steps resolve.
+ */
 export function findPrecheckFailure(
-  ocp: string,
+  ocpName: string,
   clusterSpec: ClusterSpec,
   { valid, objections, cluster }: PrecheckResult,
   stage: PrecheckStage,
 ): Failure | undefined {
+  // OCP checks whichever cluster responds at the address, so its verdict counts only if that is the right one.
+  // A refusal need not name a cluster, because none may have responded.
   const key = getClusterKey(clusterSpec);
-  const found = cluster && getClusterKey(cluster);
-  if (found === undefined ? valid : found !== key) {
-    return { cause: { code: 'identity-unconfirmed', ocp, cluster: key, found } };
+  const respondingKey = cluster && getClusterKey(cluster);
+  const isOtherCluster = respondingKey !== undefined && respondingKey !== key;
+  const isValidButUnnamed = valid && respondingKey === undefined;
+  if (isOtherCluster || isValidButUnnamed) {
+    return { cause: { code: 'identity-unconfirmed', ocp: ocpName, cluster: key, found: respondingKey } };
   }
+
   if (valid) return undefined;
-  const reasons = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
-  if (reasons.length === 0 && objections.length > 0) return undefined;
+
+  // A refusal passes if all of its objections are waived. One that gives no reason does not.
+  const remaining = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
+  if (objections.length > 0 && remaining.length === 0) return undefined;
+
+  // The failure has the kind of the first remaining objection, and quotes OCP's words for all of them.
   const isStopped = clusterSpec.status === 'STOPPED';
-  const hasIdcMismatch = reasons.some(({ kind }) => kind === 'idc-mismatch');
+  const hasIdcMismatch = remaining.some(({ kind }) => kind === 'idc-mismatch');
+  const quotation = remaining.flatMap(({ detail }) => detail ?? []).join(' ');
   return {
-    ...reasons[0],
-    cause: { code: 'precheck-failed', ocp, isStopped, hasIdcMismatch },
-    detail: reasons.flatMap(({ detail }) => detail ?? []).join(' ') || undefined,
+    ...remaining[0],
+    cause: { code: 'precheck-failed', ocp: ocpName, isStopped, hasIdcMismatch },
+    detail: quotation === '' ? undefined : quotation,
   };
 }
 
-/** Whether the next steps resolve this objection. Once the cluster has moved out, a guess is not enough. */
+/** Whether an objection of OCP may be ignored, because Moveout's next steps resolve it. */
 function isWaived({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage: PrecheckStage): boolean {
+  // The takeover comes next, so no step is left that could resolve anything.
   if (stage.kind === 'before-takeover') return false;
+
+  // The abort makes the other OCP let go of the cluster. It is final, so a guess is not enough.
   if (stage.kind === 'before-abort') return kind === 'still-managed' && certainty === 'definite';
+
+  // The move-out makes the source let go of the cluster. OCP also wants a primary before its standbys ("Take over a
+  // cluster"), and a migration that includes the primary keeps to that order.
   const followsPrimary = clusterSpec.type === 'STANDBY' && stage.clusterCount > 1;
   return kind === 'still-managed' || (kind === 'primary-first' && followsPrimary);
 }
 
+/**
+ * Returns a failure for the first password that a cluster's takeover needs and the secrets lack. It has the kind of
+ * a wrong password, so that an operator is asked to enter it.
+ *
+ * @param isProxied Whether an OBProxy uses the cluster. A takeover without the password of `proxyro@sys` might reset
+ * it, and lock that OBProxy out.
+ */
 export function findMissingPassword(
   secrets: RequestSecrets,
-  key: string,
+  clusterKey: string,
   isProxied: boolean,
 ): FailedCheck | undefined {
-  const missing = { code: 'password-missing', cluster: key } as const;
-  if (secrets['root@sys']?.[key] === undefined) {
+  const missing = { code: 'password-missing', cluster: clusterKey } as const;
+  if (secrets['root@sys']?.[clusterKey] === undefined) {
     return { failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' } };
   }
-  if (isProxied && secrets['proxyro@sys']?.[key] === undefined) {
+  if (isProxied && secrets['proxyro@sys']?.[clusterKey] === undefined) {
     return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
   }
   return undefined;
 }
 
-/** If a stale cluster record caused the failure, adds that record to it as the cause. */
+/**
+ * Explains an OCP's objection that it already has the cluster, if all that it has is a stale record. Any other failure
+ * is returned as it is.
+ *
+ * @param entries The cluster list of that OCP.
+ */
 export function explainStaleRecord(
   entries: readonly ClusterSummary[],
   clusterSpec: ClusterSpec,
   failure: Failure,
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
-  const cluster = getClusterKey(clusterSpec);
-  const entry = entries.find(
-    (listed) => mayHaveKey(listed, cluster) && ['MOVED_OUT', 'TAKINGOVER'].includes(listed.status),
+
+  // A move-out or an unfinished takeover can leave a record behind. With any other status, OCP manages the cluster.
+  const key = getClusterKey(clusterSpec);
+  const record = entries.find(
+    (entry) => mayHaveKey(entry, key) && (isMovedOut(entry) || entry.status === 'TAKINGOVER'),
   );
-  if (entry === undefined) return failure;
-  const proxies = isMovedOut(entry) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
-  const status = isMovedOut(entry) ? 'moved-out' : 'taking-over';
+  if (record === undefined) return failure;
+
+  // OBProxies may still get the cluster's address from a Moved Out record, so the cause names them.
+  const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
+  const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
+
   // OCP's own words would only repeat the cause.
-  const { detail: _, ...classified } = failure;
+  const { detail: _detail, ...classification } = failure;
   return {
-    ...classified,
-    ocp: entry.ocp,
-    cause: { code: 'stale-record', ocp: entry.ocp, cluster, status, proxies },
+    ...classification,
+    ocp: record.ocp,
+    cause: { code: 'stale-record', ocp: record.ocp, cluster: key, status, proxies },
   };
 }

@@ -17,6 +17,7 @@ import type { Failure } from '../failure/failure.ts';
 import type { ReadSource, Snapshot } from './snapshot.ts';
 import { attempt, read, UnknownFactError } from './snapshot.ts';
 
+/** Why it is unknown whether an OCP has a cluster. */
 type UnknownReason =
   /** A read has failed, or the OCP is no longer configured. */
   | 'no-response'
@@ -46,9 +47,13 @@ export type Presence =
 
 /** What Moveout already knows about a cluster in one OCP. */
 export interface Expectation {
-  /** `released` if the OCP's hosts may still name the cluster although it has left, as after a move-out. */
+  /**
+   * - `here`: This OCP should have the cluster.
+   * - `released`: The cluster has moved out of this OCP, whose hosts may still name it.
+   * - `elsewhere`: Moveout has no reason to expect the cluster in this OCP.
+   */
   readonly location: 'here' | 'released' | 'elsewhere';
-  /** Whether Moveout has an open operation in this OCP. */
+  /** Whether Moveout has an open move-out or takeover in this OCP, which explains why it lists the cluster. */
   readonly isOperating?: boolean;
   /** Whether to ask the hosts about a cluster that is missing from a list of other clusters. */
   readonly mayBeHidden?: boolean;
@@ -73,7 +78,7 @@ const MANAGED_STATUSES = [
   'DISCONNECTING',
 ];
 
-/** Classifies what an OCP reports about a cluster. A failed read makes the result unknown. */
+/** Classifies what an OCP reports about a cluster. A failed or inconclusive read makes the result unknown. */
 export function classifyPresence(
   snapshot: Snapshot,
   source: ReadSource,
@@ -87,23 +92,33 @@ export function classifyPresence(
       : classifyListed(snapshot, source, entry, expectation);
   });
   if ('value' in result) return result.value;
+
+  // The cluster list may be readable although a later read was not. An entry in it that is not clearly another
+  // cluster's is kept, as a sign that this OCP may have the cluster.
+  const listedClusters = listManagedClusters([readListing(snapshot, source)]);
+  const entry = listedClusters.find((listed) => isSameCluster(cluster, listed) !== false);
+
+  // A failure has a cause only if Moveout detected it itself, in a response that OCP did give.
   const { failure } = result;
-  const listing = readListing(snapshot, source);
-  const entry = listManagedClusters([listing]).find((listed) => isSameCluster(cluster, listed) !== false);
   const reason = failure.cause === undefined ? 'no-response' : 'unconfirmed';
   return { kind: 'unknown', reason, failure, entry };
 }
 
 /** Whether the OCP manages the cluster; `undefined` if that is unknown. It does until a move-out has finished. */
 export function isManaging({ kind }: Presence): boolean | undefined {
-  return kind === 'unknown' ? undefined : kind === 'managed' || kind === 'leaving';
+  if (kind === 'unknown') return undefined;
+  return kind === 'managed' || kind === 'leaving';
 }
 
-/** Whether the OCP has shown that it manages or is receiving the cluster, or may be. */
+/** Whether the OCP has shown any sign that it manages or is receiving the cluster. Silence alone is no such sign. */
 export function mayHaveCluster(presence: Presence): boolean {
-  if (presence.kind !== 'unknown') return presence.kind !== 'absent' && presence.kind !== 'stale-record';
-  const { reason, entry } = presence;
-  return reason === 'hidden' || (entry !== undefined && reason !== 'hosts-offline');
+  if (presence.kind === 'absent' || presence.kind === 'stale-record') return false;
+  if (presence.kind !== 'unknown') return true;
+
+  // Hosts that run the cluster are a sign, even without an entry. An entry is none if OCP reaches none of its hosts.
+  if (presence.reason === 'hidden') return true;
+  if (presence.reason === 'hosts-offline') return false;
+  return presence.entry !== undefined;
 }
 
 /** Whether the OCP lists no clusters at all, as it does while it restarts. */
@@ -112,10 +127,17 @@ export function hasEmptyList(presence: Presence): boolean {
   return presence.kind === 'unknown' && presence.reason === 'empty-list';
 }
 
+/** Whether a read from the OCP has failed, as opposed to a response that says nothing definite. */
 export function isUnresponsive(presence: Presence): boolean {
   return presence.kind === 'unknown' && presence.reason === 'no-response';
 }
 
+/**
+ * Decides whether a cluster that is missing from an OCP's list is really absent.
+ *
+ * The list also omits a cluster that Moveout's OCP user may not see, and is empty while OCP restarts. The OCP's host
+ * list tells these cases apart.
+ */
 function classifyUnlisted(
   snapshot: Snapshot,
   source: ReadSource,
@@ -123,23 +145,38 @@ function classifyUnlisted(
   { location, mayBeHidden }: Expectation,
 ): Presence {
   const isListEmpty = read(snapshot, { kind: 'clusters', ...source }).length === 0;
-  // After a move-out, the list may well be empty, and the hosts may still name the cluster.
-  if (location === 'released' || !(isListEmpty || mayBeHidden)) return { kind: 'absent', isListEmpty };
+  const absent: Presence = { kind: 'absent', isListEmpty };
+
+  // After a move-out, the list may well be empty, and the hosts may still name the cluster. Neither proves anything.
+  if (location === 'released') return absent;
+
+  // A list of other clusters shows that OCP works. It is believed unless the caller has asked for a closer look.
+  if (!isListEmpty && !mayBeHidden) return absent;
+
+  // An OCP that should have the cluster, but lists neither clusters nor hosts, may be restarting.
   const { ocp } = source;
-  const key = getClusterKey(cluster);
+  const isExpected = location === 'here';
   const hosts = read(snapshot, { kind: 'hosts', ...source });
-  if (location === 'here' && isListEmpty && hosts.length === 0) {
+  if (isExpected && isListEmpty && hosts.length === 0) {
     return { kind: 'unknown', reason: 'empty-list', failure: { cause: { code: 'empty-lists', ocp } } };
   }
-  const isHidden = hosts.some((host) => (location === 'here' || !isOffline(host)) && runsCluster(host, key));
-  if (!isHidden) return { kind: 'absent', isListEmpty };
-  return {
-    kind: 'unknown',
-    reason: 'hidden',
-    failure: { cause: { code: 'hidden-cluster', ocp, cluster: key } },
-  };
+
+  // A host that runs the cluster suggests that the list hides it. An offline host counts only where the cluster is
+  // expected.
+  const key = getClusterKey(cluster);
+  const credibleHosts = isExpected ? hosts : hosts.filter((host) => !isOffline(host));
+  if (credibleHosts.some((host) => runsCluster(host, key))) {
+    return {
+      kind: 'unknown',
+      reason: 'hidden',
+      failure: { cause: { code: 'hidden-cluster', ocp, cluster: key } },
+    };
+  }
+
+  return absent;
 }
 
+/** Classifies a cluster that an OCP lists, and doubts an entry that Moveout has no reason to expect there. */
 function classifyListed(
   snapshot: Snapshot,
   source: ReadSource,
@@ -147,30 +184,47 @@ function classifyListed(
   { location, isOperating }: Expectation,
 ): Presence {
   const presence = classifyStatus(snapshot, source, entry);
-  if (!isManaging(presence) || location === 'here' || isOperating) return presence;
-  if (!readHosts(snapshot, source, entry).every(isOffline)) return presence;
+  const isEntryExpected = location === 'here' || isOperating;
+  if (!isManaging(presence) || isEntryExpected) return presence;
+
+  // An OCP that was restored from a backup lists clusters that it has long lost, but reaches none of their hosts.
+  // So an unexpected entry counts only if one of its hosts is online.
+  const hasOnlineHost = readHosts(snapshot, source, entry).some((host) => !isOffline(host));
+  if (hasOnlineHost) return presence;
+
   const cause = { code: 'hosts-unreachable', ocp: source.ocp, cluster: getClusterKey(entry) } as const;
   return { kind: 'unknown', reason: 'hosts-offline', failure: { cause }, entry };
 }
 
+/**
+ * Classifies a listed cluster by its status and, during a move-out or a takeover, by that task.
+ *
+ * @throws {UnknownFactError} If the status is undocumented, or if OCP shows no task that explains it.
+ */
 function classifyStatus(snapshot: Snapshot, source: ReadSource, entry: ClusterSummary): Presence {
   const { status } = entry;
   if (MANAGED_STATUSES.includes(status)) return { kind: 'managed', entry };
-  const isMoving = status === 'MOVINGOUT' || status === 'TAKINGOVER';
-  const task = isMoving ? readCurrentTask(snapshot, source, entry) : undefined;
+
+  // These two statuses stay after their task has failed or was aborted, so only the task tells what they mean.
+  const isMovingOut = status === 'MOVINGOUT';
+  const isTakingOver = status === 'TAKINGOVER';
+  const task = isMovingOut || isTakingOver ? readCurrentTask(snapshot, source, entry) : undefined;
   if (task === undefined) {
     throw new UnknownFactError({
       cause: { code: 'task-missing', ocp: source.ocp, cluster: getClusterKey(entry), status },
     });
   }
-  if (task.state === 'aborted') return { kind: status === 'MOVINGOUT' ? 'managed' : 'stale-record', entry };
-  return { kind: status === 'MOVINGOUT' ? 'leaving' : 'arriving', entry, task };
+
+  // An abort is final: the cluster will never leave, or never arrive. A task that has only failed can be retried.
+  if (task.state === 'aborted') return { kind: isMovingOut ? 'managed' : 'stale-record', entry };
+  return { kind: isMovingOut ? 'leaving' : 'arriving', entry, task };
 }
 
 /**
  * Finds a cluster in an OCP's list by its key and server addresses, ignoring entries of moved-out clusters.
  *
  * @param knownId See {@link Expectation.id}.
+ * @returns `undefined` if it is certain that no entry is this cluster's.
  * @throws {UnknownFactError} If a read has failed, or an entry that may be the cluster's has no ID or no hosts.
  */
 export function findEntry(
@@ -179,29 +233,48 @@ export function findEntry(
   cluster: ClusterSpec,
   knownId?: number,
 ): ClusterSummary | undefined {
+  // The candidates have the cluster's name, and either its OceanBase ID or none that OCP reports.
   const key = getClusterKey(cluster);
   const { obClusterId } = cluster;
-  const candidates = read(snapshot, { kind: 'clusters', ...source }).filter(
-    (entry) => mayHaveKey(entry, key) && !isMovedOut(entry),
-  );
-  const match = candidates.find((entry) => {
-    if (entry.id === knownId) return true;
-    if (entry.obClusterId !== obClusterId) return false;
-    // If the list omits the server addresses, those of the hosts are used.
-    const addresses =
-      entry.addresses.length > 0
-        ? entry.addresses
-        : readHosts(snapshot, source, entry).map(({ address }) => address);
-    return isSameCluster(cluster, { ...entry, addresses });
-  });
-  if (match !== undefined) return { ...match, obClusterId };
-  if (candidates.every((entry) => entry.obClusterId === obClusterId)) return undefined;
-  throw new UnknownFactError({ cause: { code: 'id-unreported', ocp: source.ocp, cluster: key } });
+  const entries = read(snapshot, { kind: 'clusters', ...source });
+  const candidates = entries.filter((entry) => mayHaveKey(entry, key) && !isMovedOut(entry));
+
+  for (const entry of candidates) {
+    // The entry that Moveout's own takeover has created needs no proof, even if it has no OceanBase ID yet.
+    if (entry.id === knownId) return { ...entry, obClusterId };
+    if (entry.obClusterId !== obClusterId) continue;
+
+    // An unrelated cluster can have the same key, so the entry must also share a server with this one.
+    const addresses = readServerAddresses(snapshot, source, entry);
+    if (isSameCluster(cluster, { ...entry, addresses })) return { ...entry, obClusterId };
+  }
+
+  // An entry without an OceanBase ID can be neither confirmed nor ruled out.
+  if (candidates.some((entry) => entry.obClusterId !== obClusterId)) {
+    throw new UnknownFactError({ cause: { code: 'id-unreported', ocp: source.ocp, cluster: key } });
+  }
+  return undefined;
 }
 
+/** Returns the addresses of a listed cluster's servers. If the list omits them, those of its hosts are read. */
+function readServerAddresses(
+  snapshot: Snapshot,
+  source: ReadSource,
+  entry: ClusterSummary,
+): readonly string[] {
+  if (entry.addresses.length > 0) return entry.addresses;
+  return readHosts(snapshot, source, entry).map(({ address }) => address);
+}
+
+/**
+ * Returns the hosts of a listed cluster.
+ *
+ * @throws {UnknownFactError} If the read has failed, or if OCP reports no hosts, which cannot be true of any cluster.
+ */
 function readHosts(snapshot: Snapshot, source: ReadSource, entry: ClusterSummary): readonly Host[] {
   const hosts = read(snapshot, { kind: 'cluster', ...source, id: entry.id })?.hosts ?? [];
   if (hosts.length > 0) return hosts;
+
   const { ocp } = source;
   throw new UnknownFactError({
     cause: { code: 'hosts-unreported', ocp, cluster: getClusterKey(entry) },
@@ -209,16 +282,18 @@ function readHosts(snapshot: Snapshot, source: ReadSource, entry: ClusterSummary
   });
 }
 
-/** Returns a cluster's newest running task, or else its newest failed or aborted one. Task names are unreliable. */
+/**
+ * Returns the task that explains a cluster's status: its newest running task, or else its newest failed or aborted
+ * one. It is not chosen by its name, because the names differ between OCP's versions.
+ */
 export function readCurrentTask(
   snapshot: Snapshot,
   source: ReadSource,
   { id }: ClusterSummary,
 ): Task | undefined {
-  const tasks = read(snapshot, { kind: 'tasks', ...source, id });
-  const findNewest = (...states: readonly Task['state'][]) =>
-    tasks.find(({ state }) => states.includes(state));
-  return findNewest('running') ?? findNewest('failed', 'aborted');
+  const newestFirst = read(snapshot, { kind: 'tasks', ...source, id });
+  const runningTask = newestFirst.find(({ state }) => state === 'running');
+  return runningTask ?? newestFirst.find(({ state }) => state === 'failed' || state === 'aborted');
 }
 
 /** Returns an OCP's cluster list, or why it cannot be read. */

@@ -3,6 +3,9 @@
  *
  * An OCP that has released a cluster, or never had it, need not respond before a takeover. Once it has listed the
  * cluster it must be seen without it, or a single failed read would let a second OCP take the cluster over.
+ *
+ * For example, `payments` has moved out of hz, and someone takes it over in hz's console again. Moveout sees that once,
+ * and then hz stops responding. The sighting keeps sh from taking `payments` over as well.
  */
 
 import type { OcpRole, Sighting } from '../events/events.ts';
@@ -21,28 +24,39 @@ export interface PresenceReport {
   readonly presence: Presence;
 }
 
-/** Returns the sightings after a read, which may begin or end one. */
+/** Returns the sightings after one read of one OCP, which may begin or end that OCP's sighting of the cluster. */
 export function updateSightings(
   migration: Migration,
   sightings: readonly Sighting[],
   report: PresenceReport,
 ): readonly Sighting[] {
   const { ocp, role, key, presence } = report;
-  const known = findSighting(sightings, report);
-  const others = sightings.filter((sighting) => sighting !== known);
+  const existingSighting = findSighting(sightings, report);
+  const otherSightings = sightings.filter((sighting) => sighting !== existingSighting);
+
   // An OCP that is the cluster's recorded location must respond anyway, so it needs no sighting.
-  if (role !== undefined && migration.knownLocations[key] === role) return others;
-  // A third OCP counts even during an operation, which may be about to leave the cluster to a takeover.
-  const isThirdOcp = role === undefined && migration.destination !== 'none';
-  if (!isThirdOcp && !isCompetitor(migration, report)) return sightings;
+  if (role !== undefined && migration.knownLocations[key] === role) return otherSightings;
+
+  // The read matters only if this OCP could get in the way of a takeover. For the source and the target, that is while
+  // the cluster awaits one. A third OCP counts at any time, because a running move-out is soon followed by a takeover.
+  const isThirdOcp = role === undefined;
+  const isTakeoverPlanned = migration.destination !== 'none';
+  const canInterfere = (isThirdOcp && isTakeoverPlanned) || isAwaitingTakeoverElsewhere(migration, report);
+  if (!canInterfere) return sightings;
+
+  // Begin a sighting, unless this OCP already has one.
   if (isSighting(migration, report)) {
-    return known === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
+    return existingSighting === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
   }
-  // An empty list ends no sighting, because an OCP that is restarting returns one although it has the cluster.
-  const hasEnded = isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
-  return hasEnded ? others : sightings;
+
+  // Only a clear no ends a sighting. An empty list is none, because an OCP that is restarting returns one although it
+  // has the cluster.
+  const isClearlyGone =
+    isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
+  return isClearlyGone ? otherSightings : sightings;
 }
 
+/** Whether a read counts as seeing the cluster in that OCP. */
 function isSighting(
   { history, waivedOcps }: Migration,
   { ocp, role, key, presence }: PresenceReport,
@@ -51,28 +65,42 @@ function isSighting(
   const isRemovedEntry =
     role === 'source' && presence.entry !== undefined && presence.entry.id === history.removedIds[key];
   if (!mayHaveCluster(presence) || isRemovedEntry) return false;
-  // An operator's waiver covers doubts, but not an OCP that is seen at work.
-  const isAtWork = isManaging(presence) || ('task' in presence && presence.task.state === 'running');
-  return isAtWork || !waivedOcps?.includes(ocp);
+
+  // An OCP that manages the cluster or is taking it over right now always counts.
+  const isTakingOver = presence.kind === 'arriving' && presence.task.state === 'running';
+  if (isManaging(presence) || isTakingOver) return true;
+
+  // Anything less, such as a failed takeover, is only a doubt. An operator may have chosen to continue despite it.
+  return !waivedOcps?.includes(ocp);
 }
 
-/** Whether an OCP may still manage a cluster that it was seen with, although this read does not show that. */
+/**
+ * Whether an OCP that was seen with a cluster may still have it, although this read does not show that. The takeover
+ * must then wait.
+ */
 export function isSightingUnresolved(
   migration: MigrationState,
   sightings: readonly Sighting[],
   report: PresenceReport,
 ): boolean {
+  if (!isAwaitingTakeoverElsewhere(migration, report)) return false;
+
+  // An OCP that is seen to manage the cluster shows as its location, so nothing is in doubt.
   const { role, presence } = report;
+  if (isManaging(presence)) return false;
+
   // A takeover in the source or the target needs no wait here, because the transition table follows its task.
-  const isExplained = isManaging(presence) || (presence.kind === 'arriving' && role !== undefined);
-  return isCompetitor(migration, report) && !isExplained && findSighting(sightings, report) !== undefined;
+  if (presence.kind === 'arriving' && role !== undefined) return false;
+
+  return findSighting(sightings, report) !== undefined;
 }
 
-/** Whether a cluster awaits its takeover by an OCP other than the one that was read. */
-function isCompetitor(
+/** Whether the cluster awaits a takeover that has not been sent yet, by an OCP other than the one that was read. */
+function isAwaitingTakeoverElsewhere(
   { operation, destination, knownLocations }: MigrationState,
   { role, key }: PresenceReport,
 ): boolean {
+  // A cluster that was last seen in a third OCP (`other`) has not reached its destination either.
   const location = knownLocations[key];
   const awaitsTakeover = destination !== 'none' && (location === 'none' || location === 'other');
   return awaitsTakeover && operation.kind === 'none' && role !== destination;
