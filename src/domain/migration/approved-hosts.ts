@@ -1,4 +1,5 @@
 /** Applies the host classification to the hosts whose deletion a request's approval covers. */
+import { uniq } from 'es-toolkit';
 import { getClusterKey, type InventoryHost, isOffline, UNREPORTED_ADDRESS } from '../cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
 import { getUniqueHostName } from '../cluster/spec-hosts.ts';
@@ -23,18 +24,29 @@ export function listRemainingHosts(
   inventory: readonly InventoryHost[] | undefined,
   facts: HostFacts,
 ): RemainingHost[] {
-  return listApprovedHosts(clusterSpec).flatMap((approved): RemainingHost[] => {
-    const identity = { cluster: getClusterKey(clusterSpec), name: getUniqueHostName(migration, approved) };
-    if (migration.hostDeletion.retained.includes(identity.name)) return [];
-    const host = inventory?.find((listed) => mayBeSameHost(listed, approved));
-    if (inventory === undefined || host?.address === UNREPORTED_ADDRESS) {
+  const cluster = getClusterKey(clusterSpec);
+  const remaining: RemainingHost[] = [];
+
+  for (const approved of listApprovedHosts(clusterSpec)) {
+    const name = getUniqueHostName(migration, approved);
+    if (migration.hostDeletion.retained.includes(name)) continue;
+
+    // Without the inventory, or without the address of the entry that matches, the host may or may not be there.
+    const listed = inventory?.find((candidate) => mayBeSameHost(candidate, approved));
+    if (inventory === undefined || listed?.address === UNREPORTED_ADDRESS) {
       const disposition = { kind: 'unknown', unreadableOcps: [facts.cluster.ocp] } as const;
-      return [{ ...identity, id: approved.id, status: 'unknown', disposition }];
+      remaining.push({ cluster, name, id: approved.id, status: 'unknown', disposition });
+      continue;
     }
-    if (host === undefined) return [];
-    const disposition = classifyHost({ ...host, deleteIfOnline: approved.deleteIfOnline }, facts);
-    return [{ ...identity, id: host.id, status: toRemainingStatus(host), disposition }];
-  });
+
+    // A host that the source no longer lists has been deleted.
+    if (listed === undefined) continue;
+
+    // The host is classified again, because it may have gained another service since the approval.
+    const disposition = classifyHost({ ...listed, deleteIfOnline: approved.deleteIfOnline }, facts);
+    remaining.push({ cluster, name, id: listed.id, status: toRemainingStatus(listed), disposition });
+  }
+  return remaining;
 }
 
 function toRemainingStatus(host: InventoryHost): RemainingHost['status'] {
@@ -42,12 +54,13 @@ function toRemainingStatus(host: InventoryHost): RemainingHost['status'] {
   return host.status === 'DELETING' ? 'deleting' : 'online';
 }
 
-/** With VPCs two hosts may share an address. A renamed host keeps its ID, and a re-added one its name. */
+/**
+ * Whether an entry of the inventory may be the approved host. The address alone does not tell, because hosts in two VPCs
+ * can share one. So the ID must match too, as it does after a rename, or the name, as it does if the host was added again.
+ */
 function mayBeSameHost(listed: InventoryHost, approved: HostRef): boolean {
-  return (
-    [approved.address, UNREPORTED_ADDRESS].includes(listed.address) &&
-    (listed.id === approved.id || listed.name === approved.name)
-  );
+  const mayHaveSameAddress = listed.address === approved.address || listed.address === UNREPORTED_ADDRESS;
+  return mayHaveSameAddress && (listed.id === approved.id || listed.name === approved.name);
 }
 
 /** Builds the event that retains the hosts that now run another service; `undefined` if there are none. */
@@ -61,14 +74,18 @@ export function retainHostsInUse(hosts: readonly RemainingHost[]): MigrationEven
 
 /** Builds the event that retains the hosts whose use is unknown; `undefined` if there are none. */
 export function retainUnknownHosts(hosts: readonly RemainingHost[]): MigrationEvent | undefined {
-  const unknown = hosts.flatMap(({ name, disposition }) =>
-    disposition.kind === 'unknown' ? [{ name, ocps: disposition.unreadableOcps }] : [],
-  );
-  if (unknown.length === 0) return undefined;
-  const unreadableOcps = [...new Set(unknown.flatMap(({ ocps }) => ocps))];
+  const hostNames: string[] = [];
+  const ocpNames: string[] = [];
+  for (const { name, disposition } of hosts) {
+    if (disposition.kind !== 'unknown') continue;
+    hostNames.push(name);
+    ocpNames.push(...disposition.unreadableOcps);
+  }
+
+  if (hostNames.length === 0) return undefined;
   return {
     type: 'hosts-retained',
-    hosts: unknown.map(({ name }) => name),
-    reason: { code: 'unknown', unreadableOcps },
+    hosts: hostNames,
+    reason: { code: 'unknown', unreadableOcps: uniq(ocpNames) },
   };
 }

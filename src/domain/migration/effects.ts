@@ -41,7 +41,7 @@ const storeEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'store',
 /** Does nothing until the next observation. */
 export const wait: TransitionEffect = { description: 'waits', step: () => WAIT };
 
-/** Lets a stalled migration continue. */
+/** Lets a stalled migration continue. After an outage, the planner first makes sure that the failed step works again. */
 export const clearStall: TransitionEffect = {
   description: 'continues',
   step: ({ migration }) =>
@@ -91,30 +91,35 @@ export const clearHosts: TransitionEffect = {
   description: 'records which hosts stay in the source, and continues',
   step: (input) => {
     const remainingHosts = getRemainingHosts(input).map(({ name }) => name);
-    const isProvisional = (hasDestination(input) && remainingHosts.length > 0) || undefined;
+
+    // A remaining host may come back online before the takeover, and is then deleted after all.
+    const isProvisional = hasDestination(input) && remainingHosts.length > 0;
     return storeEvents({
       type: 'hosts-deleted',
       clusters: listClustersForHostCheck(input.migration),
       remainingHosts,
-      isProvisional,
+      isProvisional: isProvisional ? true : undefined,
     });
   },
 };
 
-/** Stalls on the hosts that were not deleted. A stall on an unreadable inventory is replaced once they are seen. */
+/** Stalls on the hosts that were not deleted. */
 export const stallOnHosts: TransitionEffect = {
   description: 'stalls until they are gone, or an operator clicks Take Over Anyway',
   step: (input) => {
     const { stallReason, hostDeletion } = input.migration;
-    const blocking = getRemainingHosts(input).filter(isBlockingHost);
-    const isInventoryUnreadable = blocking.some(({ status }) => status === 'unknown') || undefined;
+    const blockingHosts = getRemainingHosts(input).filter(isBlockingHost);
+    const isInventoryUnreadable = blockingHosts.some(({ status }) => status === 'unknown');
+
+    // The stall is recorded once. Only one on an unreadable inventory is replaced, when the hosts can be seen again.
     const hasBecomeReadable = hostDeletion.wasInventoryUnreadable && !isInventoryUnreadable;
     if (stallReason !== undefined && !hasBecomeReadable) return WAIT;
+
     return storeEvents({
       type: 'stalled',
       reason: 'hosts-not-deleted',
-      hosts: blocking.map(({ name }) => name),
-      isInventoryUnreadable,
+      hosts: blockingHosts.map(({ name }) => name),
+      isInventoryUnreadable: isInventoryUnreadable ? true : undefined,
       failure: isInventoryUnreadable ? input.hosts?.failure : hostDeletion.rejection,
     });
   },
@@ -126,6 +131,7 @@ export const recreateBackups: TransitionEffect = {
   step: () => ({ kind: 'recreate-backups' }),
 };
 
+/** Creates an effect that ends the migration. The event also says what an aborted task has left behind, if anything. */
 export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {
   return {
     description: `ends the migration as "${outcome}"`,
@@ -141,19 +147,24 @@ export const stallOnTask: TransitionEffect = {
   }),
 };
 
-/** Stalls on a change in a console. The event has the new locations, so each move is recorded only once. */
+/** Stalls because someone has moved a cluster in a console, or because the clusters are split between the OCPs. */
 export const stallOnMove: TransitionEffect = {
   description: 'stalls and asks an operator',
   step: ({ migration, locations, thirdOcp }) => {
     const reason = 'moved-externally';
-    const failure = thirdOcp && { cause: { code: 'taken-over-elsewhere', ...thirdOcp } as const };
+
+    // The event makes the new locations the known ones, so each move is recorded only once.
     if (isMovedExternally({ migration, locations })) {
+      const failure: Failure | undefined =
+        thirdOcp === undefined ? undefined : { cause: { code: 'taken-over-elsewhere', ...thirdOcp } };
       return storeEvents({ type: 'stalled', reason, locations, failure });
     }
+
     return migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason });
   },
 };
 
+/** Stalls on a cluster that both OCPs manage, unless that is recorded already. */
 export const stallOnTwoManagers: TransitionEffect = {
   description: 'stalls until someone moves it out of one OCP',
   step: ({ migration, locations }) =>
@@ -162,24 +173,28 @@ export const stallOnTwoManagers: TransitionEffect = {
       : storeEvents({ type: 'stalled', reason: 'managed-twice', locations }),
 };
 
-/** Lists lag and OCPs have brief outages, so these stalls are recorded only if their cause persists. */
+/**
+ * The stalls that are recorded only if their cause persists, each with the description of its effect. A cluster list may
+ * lag behind, and an OCP may have a brief outage.
+ */
 const LASTING_STALLS = {
   unreachable: 'rechecks, then stalls until that OCP responds',
   'listing-mismatch': 'rechecks, then stalls until the cluster list is consistent',
   'outcome-unknown': 'rechecks, then stalls and asks an operator',
 };
 
-/**
- * Retries, and stalls once the delay has lasted. A migration that is already stalled and has no open operation keeps
- * its reason when an OCP becomes unreachable.
- */
+/** Creates an effect that observes again while an obstacle may still pass, and stalls once it has lasted too long. */
 export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionEffect {
   const step = ({ migration, explanation, busyState, hasDelayLasted }: TransitionInput): NextStep => {
     const { stallReason, operation } = migration;
-    const keepsReason = reason === 'unreachable' && operation.kind === 'none' && stallReason !== undefined;
-    if (stallReason === reason || keepsReason) return WAIT;
+    if (stallReason === reason) return WAIT;
+
+    // An outage does not replace the reason of an earlier stall, unless it hides the result of an open operation.
+    if (reason === 'unreachable' && stallReason !== undefined && operation.kind === 'none') return WAIT;
+
     const failure = reason === 'unreachable' ? explanation : busyState;
-    return hasDelayLasted ? storeEvents({ type: 'stalled', reason, failure }) : { kind: 'retry', failure };
+    if (!hasDelayLasted) return { kind: 'retry', failure };
+    return storeEvents({ type: 'stalled', reason, failure });
   };
   return { description: LASTING_STALLS[reason], step };
 }
@@ -210,26 +225,34 @@ function toAcceptedEvent({ id, clusterId }: ObservedTask): MigrationEvent {
 export const abandonOperation: TransitionEffect = {
   description: 'closes the operation and records where the cluster is',
   step: ({ migration: { operation }, locations }) => {
-    const cluster = operation.intent?.cluster ?? '';
-    return storeEvents({ type: 'operation-rolled-back', location: locations[cluster] ?? 'unknown' });
+    const location = operation.kind === 'none' ? undefined : locations[operation.intent.cluster];
+    return storeEvents({ type: 'operation-rolled-back', location: location ?? 'unknown' });
   },
 };
 
-/** Sends the next move-out (standbys first) or takeover (primary first). */
+/** Creates an effect that sends the next move-out or takeover. */
 export function startOperation(kind: Operation['kind']): TransitionEffect {
-  const step = (input: TransitionInput): NextStep => {
-    const { destination } = input.migration;
-    const cluster =
-      kind === 'move-out' ? filterByLocation(input, 'source')[0] : filterByLocation(input, 'none').at(-1);
-    if (cluster === undefined) return WAIT;
-    return {
-      kind: 'send',
-      intent: { kind, cluster, ocp: kind === 'takeover' && destination === 'target' ? 'target' : 'source' },
-    };
+  if (kind === 'move-out') {
+    return { description: 'asks the source to move it out, standbys first', step: sendNextMoveOut };
+  }
+  return {
+    description: 'asks the target (in a rollback, the source) to take it over, primary first',
+    step: sendNextTakeover,
   };
-  const descriptions = {
-    'move-out': 'asks the source to move it out, standbys first',
-    takeover: 'asks the target (in a rollback, the source) to take it over, primary first',
-  };
-  return { description: descriptions[kind], step };
+}
+
+/** Moves out the first cluster that is still in the source. A migration lists its standbys before their primary. */
+function sendNextMoveOut(input: TransitionInput): NextStep {
+  const [cluster] = filterByLocation(input, 'source');
+  if (cluster === undefined) return WAIT;
+  return { kind: 'send', intent: { kind: 'move-out', cluster, ocp: 'source' } };
+}
+
+/** Has the last unmanaged cluster taken over, so that a primary comes before its standbys. */
+function sendNextTakeover(input: TransitionInput): NextStep {
+  const cluster = filterByLocation(input, 'none').at(-1);
+  if (cluster === undefined) return WAIT;
+
+  const role = input.migration.destination === 'target' ? 'target' : 'source';
+  return { kind: 'send', intent: { kind: 'takeover', cluster, ocp: role } };
 }

@@ -1,5 +1,6 @@
 /** The conditions that the transitions in `state-machine.ts` test. */
 
+import { uniq } from 'es-toolkit';
 import type { ClusterLocation } from '../events/events.ts';
 import { isBlockingHost, needsDeletionRequest, type RemainingHost } from '../hosts/deletion.ts';
 import { retainHostsInUse } from './approved-hosts.ts';
@@ -34,10 +35,12 @@ export function filterByLocation(
   return migration.clusters.filter((cluster) => locations[cluster] === location);
 }
 
+/** Creates a guard that holds if at least one of the migration's clusters was observed in a location. */
 export function hasClusterLocated(location: ClusterLocation): Guard {
   return (input) => filterByLocation(input, location).length > 0;
 }
 
+/** Creates a guard that holds if all of the migration's clusters were observed in a location. */
 export function areAllLocated(location: ClusterLocation): Guard {
   return (input) => filterByLocation(input, location).length === input.migration.clusters.length;
 }
@@ -79,9 +82,12 @@ export function areBackupsRecreated({ migration }: TransitionInput): boolean {
 
 /** Whether all clusters are in the target, or have returned to the source. */
 export function hasReachedDestination(input: TransitionInput): boolean {
+  if (areAllLocated('target')(input)) return true;
+
+  // The clusters are also in the source before they start. They have returned only in a rollback, or if one had left.
   const { destination, knownLocations } = input.migration;
   const isReturning = destination === 'source' || !isEveryClusterIn('source', knownLocations);
-  return areAllLocated('target')(input) || (areAllLocated('source')(input) && isReturning);
+  return isReturning && areAllLocated('source')(input);
 }
 
 /** Whether a cluster was observed somewhere other than its recorded location. */
@@ -97,15 +103,17 @@ export function hasPendingRecovery({ migration: { operation }, task }: Transitio
   return task?.kind === 'failed' && operation.kind === 'task' && operation.pendingAction !== undefined;
 }
 
-/** Whether the task is running again, which makes the stall or the pending retry obsolete. */
-export function isRetriedExternally({
-  migration: { operation, stallReason },
-  task,
-}: TransitionInput): boolean {
-  return (
-    stallReason !== undefined ||
-    (task?.kind === 'running' && operation.kind === 'task' && operation.pendingAction === 'retry')
-  );
+/**
+ * Whether the migration still has a stall or a pending retry, although its task is at work again. That happens if someone
+ * retries the failed task in the console. The table asks this only after it has ruled out a task that failed or ended.
+ */
+export function isStallOrRetryObsolete({ migration, task }: TransitionInput): boolean {
+  const { operation, stallReason } = migration;
+  if (stallReason !== undefined) return true;
+
+  // The retry stays pending while someone is rolling the task back.
+  const hasPendingRetry = operation.kind === 'task' && operation.pendingAction === 'retry';
+  return hasPendingRetry && task?.kind === 'running';
 }
 
 /** Whether the cluster list shows the result of the open operation. */
@@ -114,10 +122,15 @@ export function isOperationReflected(input: TransitionInput): boolean {
   return operation.kind !== 'none' && isOperationDone(operation.intent, input);
 }
 
-/** Returns the hosts that may remain in the source. Once they were seen gone, only a successful read counts. */
+/**
+ * Returns the hosts that may remain in the source. If its inventory is unreadable, that is all of them, except those of
+ * a cluster whose hosts were already seen gone.
+ */
 export function getRemainingHosts({ migration, hosts }: TransitionInput): readonly RemainingHost[] {
+  if (hosts === undefined) return [];
+
   const { cleared } = migration.hostDeletion;
-  return (hosts?.remaining ?? []).filter(
+  return hosts.remaining.filter(
     ({ cluster, status }) => status !== 'unknown' || cleared[cluster] !== 'confirmed',
   );
 }
@@ -126,7 +139,7 @@ export function getRemainingHosts({ migration, hosts }: TransitionInput): readon
 export function listReappearedClusters(input: TransitionInput): string[] {
   const { cleared } = input.migration.hostDeletion;
   const clusters = getRemainingHosts(input).map(({ cluster }) => cluster);
-  return [...new Set(clusters)].filter((key) => cleared[key] === 'confirmed');
+  return uniq(clusters).filter((key) => cleared[key] === 'confirmed');
 }
 
 /** Whether the source lists a host again after it was seen gone. */
@@ -160,38 +173,51 @@ export function mayHaveBlockingHost(input: TransitionInput): boolean {
   );
 }
 
-/** Whether a host may still block, and its deletion is overdue or was permanently rejected. */
+/** Whether a host may still delay the takeover, and its deletion is overdue or was permanently rejected. */
 export function hasDeletionFailed(input: TransitionInput): boolean {
+  if (!mayHaveBlockingHost(input)) return false;
+  if (input.hosts?.isOverdue === true) return true;
+
+  // Repeating the request does not help if the cause of its rejection is known, such as a missing permission.
   const { hostDeletion } = input.migration;
-  const canRepeat = getRemainingHosts(input).some((host) => needsDeletionRequest(host, hostDeletion, true));
-  // OCP rejects a host that is not idle yet, but repeating does not help with a known cause, such as a permission.
-  const { rejection } = hostDeletion;
-  const isRejected = rejection !== undefined && (!canRepeat || rejection.certainty === 'definite');
-  return mayHaveBlockingHost(input) && (input.hosts?.isOverdue === true || isRejected);
+  if (hostDeletion.rejection === undefined) return false;
+  if (hostDeletion.rejection.certainty === 'definite') return true;
+
+  // OCP also rejects a host that is not idle yet, so any other rejection is final only once no repetition is left.
+  const isRepeatDue = true;
+  return !getRemainingHosts(input).some((host) => needsDeletionRequest(host, hostDeletion, isRepeatDue));
 }
 
-/** Whether no host blocks, and the events do not say so yet. */
+/** Whether no host delays the migration any longer, and that still has to be recorded with `hosts-deleted`. */
 export function canClearHosts(input: TransitionInput): boolean {
   const { migration } = input;
   const clusters = listClustersForHostCheck(migration);
   if (clusters.length === 0 || mayHaveBlockingHost(input)) return false;
-  const expected = getRemainingHosts(input).length > 0 ? 'provisional' : 'confirmed';
-  return (
-    migration.stallReason !== undefined ||
-    clusters.some((key) => migration.hostDeletion.cleared[key] !== expected)
-  );
+
+  // The event also ends a stall on the hosts, so it is then needed even if it repeats an earlier result.
+  if (migration.stallReason !== undefined) return true;
+
+  const clearance = getRemainingHosts(input).length > 0 ? 'provisional' : 'confirmed';
+  return clusters.some((key) => migration.hostDeletion.cleared[key] !== clearance);
 }
 
 /** Whether the OCP of the open operation reports too little to tell how far the operation is. */
 export function isOperationUnobservable(input: TransitionInput): boolean {
   const { migration, task, isListed } = input;
-  const { kind } = migration.operation;
-  if (kind === 'none') return false;
-  // After a rolled-back task, only the cluster lists show where the cluster is.
-  if (kind === 'task') {
-    return task === undefined || (task.kind === 'rolled-back' && hasClusterLocated('unknown')(input));
+  switch (migration.operation.kind) {
+    case 'none':
+      return false;
+    case 'sent':
+      // Either a task or the cluster list can show what has become of the call.
+      return task === undefined && isListed === undefined;
+    case 'task':
+      if (task === undefined) return true;
+      // After a rolled-back task, only the cluster lists show where the cluster is.
+      return task.kind === 'rolled-back' && hasClusterLocated('unknown')(input);
+    case 'succeeded':
+      // Only the cluster list can confirm the result.
+      return isListed === undefined;
   }
-  return isListed === undefined && !(kind === 'sent' && task !== undefined);
 }
 
 /** Whether the cause of an `unreachable` or `managed-twice` stall has disappeared. */
@@ -199,17 +225,19 @@ export function isStallResolved(input: TransitionInput): boolean {
   const { stallReason, operation } = input.migration;
   const areAllKnown = !hasClusterLocated('unknown')(input);
   if (stallReason === 'managed-twice') return areAllKnown && !hasClusterLocated('both')(input);
-  return (
-    stallReason === 'unreachable' &&
-    (operation.kind === 'none' ? areAllKnown : !isOperationUnobservable(input))
-  );
+  if (stallReason !== 'unreachable') return false;
+
+  // An open operation can go on as soon as its own OCP responds, even if a location is still unknown.
+  return operation.kind === 'none' ? areAllKnown : !isOperationUnobservable(input);
 }
 
 /** Whether both OCPs manage a cluster while no operation is progressing, or did when they were last seen. */
 export function mayBeManagedTwice(input: TransitionInput): boolean {
   const { stallReason, operation } = input.migration;
+  if (stallReason === 'managed-twice') return true;
+
   const isAtRest = stallReason !== undefined || operation.kind === 'none' || input.task?.kind === 'failed';
-  return stallReason === 'managed-twice' || (isAtRest && hasClusterLocated('both')(input));
+  return isAtRest && hasClusterLocated('both')(input);
 }
 
 /** Whether another OCP has taken the cluster over, so that a stalled or failed takeover must be abandoned. */

@@ -32,7 +32,7 @@ export interface Observation {
    * takeover, the cluster counts only once its status is stable.
    */
   readonly isListed?: boolean | undefined;
-  /** Set if an OCP is still working on a cluster that it has just taken over. It has the cluster's status. */
+  /** Set if an OCP is still working on a cluster that it has just taken over. The failure names the cluster's status. */
   readonly busyState?: Failure | undefined;
   /** Why a location or the task is unknown. */
   readonly explanation?: Failure | undefined;
@@ -40,7 +40,7 @@ export interface Observation {
   readonly thirdOcp?: Sighting | undefined;
   /** What an aborted task has left behind. */
   readonly leftover?: Failure | undefined;
-  /** Whether the migration has been held up for so long that a cause that may pass stalls it. */
+  /** Whether the migration has been held up for so long that even a temporary obstacle, such as an outage, stalls it. */
   readonly hasDelayLasted?: boolean;
   /** Whether the source lists all of the clusters. */
   readonly areAllInSource?: boolean | undefined;
@@ -50,7 +50,7 @@ export interface Observation {
 
 /** Whether the cluster list shows an operation's result: listed after a takeover, gone after a move-out. */
 export function isOperationDone({ kind }: Operation, { isListed }: Pick<Observation, 'isListed'>): boolean {
-  return isListed === (kind === 'takeover');
+  return kind === 'takeover' ? isListed === true : isListed === false;
 }
 
 /**
@@ -65,20 +65,21 @@ export function canEndUnmigrated(
 }
 
 /**
- * Whether the migration needs a response from an OCP.
+ * Whether the migration needs a response from an OCP. It does from its destination, from the OCP of its open operation,
+ * from one that has a cluster, and from both while both may manage one.
  *
  * An OCP that has released the clusters may already be decommissioned. If it is seen with one again, `sightings.ts`
  * makes the takeover wait for it.
  */
 export function isOcpRequired(
   { destination, knownLocations, operation, stallReason }: MigrationState,
-  ocp: OcpRole,
+  role: OcpRole,
 ): boolean {
   return (
     stallReason === 'managed-twice' ||
-    destination === ocp ||
-    operation.intent?.ocp === ocp ||
-    Object.values(knownLocations).includes(ocp)
+    destination === role ||
+    operation.intent?.ocp === role ||
+    Object.values(knownLocations).includes(role)
   );
 }
 
@@ -93,46 +94,75 @@ export function resolveLocation(
   cluster: string,
   presence: Readonly<Record<OcpRole, boolean | undefined> & { other?: boolean }>,
 ): ClusterLocation {
-  const { source, target, other = false } = presence;
-  const isInSource = source ?? (isOcpRequired(migration, 'source') ? undefined : false);
-  const isInTarget = target ?? (isOcpRequired(migration, 'target') ? undefined : false);
+  // An OCP that the migration does not need may be decommissioned, so its silence counts as not listing the cluster.
+  function isListedBy(role: OcpRole): boolean | undefined {
+    if (presence[role] === undefined && !isOcpRequired(migration, role)) return false;
+    return presence[role];
+  }
+  const isInSource = isListedBy('source');
+  const isInTarget = isListedBy('target');
+  const isInThirdOcp = presence.other === true;
   if (isInSource && isInTarget) return 'both';
-  // The source need not respond: someone may have migrated the cluster manually and decommissioned it.
-  if (isInTarget && (isInSource === false || migration.stallReason !== 'managed-twice')) return 'target';
-  // Someone may have moved the cluster out of the source or a third OCP. If an unreachable target made its location
-  // unknown, nobody would be told that it may be unmanaged.
-  const known = migration.knownLocations[cluster];
-  const hasLeft = (known === 'source' && source === false) || (known === 'other' && !other && !source);
-  if (!hasLeft && (isInSource === undefined || isInTarget === undefined)) return 'unknown';
+
+  // The target's listing counts even if the source is silent, because someone may have migrated the cluster manually
+  // and decommissioned the source. But once both have managed the cluster, the source must be seen without it.
+  const mayStillBeInBoth = migration.stallReason === 'managed-twice' && isInSource === undefined;
+  if (isInTarget && !mayStillBeInBoth) return 'target';
+
+  // Otherwise, a silent OCP makes the location unknown, unless the cluster is gone from the OCP that had it. If someone
+  // moves `payments` out of OCP hz while OCP sh is down, users must still be told that it may be unmanaged.
+  const knownLocation = migration.knownLocations[cluster];
+  const hasLeftSource = knownLocation === 'source' && presence.source === false;
+  const hasLeftThirdOcp = knownLocation === 'other' && !isInThirdOcp && !presence.source;
+  const isAnyOcpSilent = isInSource === undefined || isInTarget === undefined;
+  if (isAnyOcpSilent && !hasLeftSource && !hasLeftThirdOcp) return 'unknown';
+
   if (isInSource) return 'source';
-  return other ? 'other' : 'none';
+  return isInThirdOcp ? 'other' : 'none';
 }
 
 /**
- * Lists what an observation shows that the recorded operations do not explain, as opaque keys. Any of it may come from
- * a stale cluster list, so it must be debounced.
+ * Lists the surprises in an observation: what it shows that the recorded operations do not explain. A surprise may come
+ * from a stale cluster list, so the planner believes it only once it has lasted.
+ *
+ * @returns A key for each surprise, such as `payments:1 none`, by which the planner recognizes it in the next observation.
  */
 export function listSurprises(
   { knownLocations, operation, clusters }: MigrationState,
   observation: Observation,
 ): string[] {
   const { locations, task } = observation;
-  const isUnderWay =
-    operation.kind === 'succeeded' || (operation.kind === 'task' && task && task.kind !== 'rolled-back');
-  const activeOperation = isUnderWay ? operation.intent : undefined;
-  const moves = clusters.flatMap((cluster) => {
+  const surprises: string[] = [];
+
+  // An operation explains a move once it has succeeded, or while it has a task that was not rolled back.
+  const hasLiveTask = operation.kind === 'task' && task !== undefined && task.kind !== 'rolled-back';
+  const activeIntent = operation.kind === 'succeeded' || hasLiveTask ? operation.intent : undefined;
+
+  // Any other move is a surprise. An unknown location shows no move.
+  for (const cluster of clusters) {
     const location = locations[cluster] ?? 'unknown';
-    const isResult =
-      activeOperation?.cluster === cluster &&
-      location === (activeOperation.kind === 'move-out' ? 'none' : activeOperation.ocp);
-    return location === 'unknown' || location === knownLocations[cluster] || isResult
-      ? []
-      : `${cluster} ${location}`;
-  });
-  if (task?.isInferred) return [...moves, task.kind];
-  const isDoneWithoutTask =
-    operation.kind === 'sent' && task === undefined && isOperationDone(operation.intent, observation);
-  return isDoneWithoutTask ? [...moves, 'succeeded'] : moves;
+    if (location === 'unknown' || location === knownLocations[cluster]) continue;
+
+    const isExplained = activeIntent?.cluster === cluster && location === getIntendedLocation(activeIntent);
+    if (!isExplained) surprises.push(`${cluster} ${location}`);
+  }
+
+  // So is an operation's result that only the cluster list shows, because its task is unreadable or was never found.
+  if (task?.isInferred) {
+    surprises.push(task.kind);
+  } else if (
+    operation.kind === 'sent' &&
+    task === undefined &&
+    isOperationDone(operation.intent, observation)
+  ) {
+    surprises.push('succeeded');
+  }
+  return surprises;
+}
+
+/** Returns where an operation is meant to leave its cluster. */
+function getIntendedLocation({ kind, ocp: role }: Operation): ClusterLocation {
+  return kind === 'move-out' ? 'none' : role;
 }
 
 /**
@@ -142,38 +172,56 @@ export function listSurprises(
 export function shouldListCluster(
   { knownLocations, operation, stallReason }: MigrationState,
   cluster: string,
-  ocp: OcpRole,
+  role: OcpRole,
 ): boolean {
-  const hasOperation = operation.intent?.cluster === cluster && operation.intent.ocp === ocp;
-  // After a move-out the hosts may still name the cluster, so it would look hidden although it has left.
-  if (hasOperation && operation.intent.kind === 'move-out') return false;
-  if (hasOperation && operation.kind !== 'sent') return true;
-  return knownLocations[cluster] === ocp || (stallReason !== undefined && ocp === 'target');
+  if (operation.intent?.cluster === cluster && operation.intent.ocp === role) {
+    // After a move-out the hosts may still name the cluster, so it would look hidden although it has left.
+    if (operation.intent.kind === 'move-out') return false;
+
+    // An OCP that has accepted the takeover should have the cluster.
+    if (operation.kind !== 'sent') return true;
+  }
+
+  // During a stall, someone may take the cluster over in the target's console.
+  if (stallReason !== undefined && role === 'target') return true;
+
+  return knownLocations[cluster] === role;
 }
 
 /**
- * Finds the task that matters to a migration without an open operation: one that has not failed, or else a
- * failed one that must be retried or rolled back first.
+ * Finds the task that matters to a migration without an open operation, among those that were started in a console.
+ *
+ * @returns A task that has not failed, or else a failed one that must be retried or rolled back before the migration
+ * can continue; `undefined` if there is neither.
  */
 export function findRelevantTask(
   { destination }: MigrationState,
   locations: ClusterLocations,
   tasks: readonly ObservedTask[],
 ): ObservedTask | undefined {
-  const isObstacle = ({ intent }: ObservedTask) =>
-    leadsToDestination(destination, intent) || (intent.kind === 'takeover' && destination !== 'none');
-  const running = tasks.find(({ kind }) => kind !== 'failed');
-  return running ?? tasks.find((task) => isObstacle(task) && !isTakenOverByOther(task.intent, locations));
+  const liveTask = tasks.find(({ kind }) => kind !== 'failed');
+  if (liveTask !== undefined) return liveTask;
+
+  return tasks.find(({ intent }) => {
+    // A failed move-out matters unless the cluster is to stay in the source.
+    if (intent.kind === 'move-out') return leadsToDestination(destination, intent);
+
+    // A failed takeover matters if any OCP is to take the cluster over, and no other one has done so. Even a rollback
+    // must first undo the target's attempt.
+    return destination !== 'none' && !isTakenOverByOther(intent, locations);
+  });
 }
 
 /** Whether the operation is a takeover of a cluster that another OCP already manages. */
-export function isTakenOverByOther({ kind, ocp, cluster }: Operation, locations: ClusterLocations): boolean {
-  const otherLocations: readonly (ClusterLocation | undefined)[] = [
-    'both',
-    'other',
-    ocp === 'source' ? 'target' : 'source',
-  ];
-  return kind === 'takeover' && otherLocations.includes(locations[cluster]);
+export function isTakenOverByOther(
+  { kind, ocp: role, cluster }: Operation,
+  locations: ClusterLocations,
+): boolean {
+  if (kind !== 'takeover') return false;
+
+  const location = locations[cluster];
+  const oppositeRole = role === 'source' ? 'target' : 'source';
+  return location === oppositeRole || location === 'both' || location === 'other';
 }
 
 /** Infers the result of an unreadable task from the cluster list; `undefined` if that is unreadable too. */
@@ -201,8 +249,8 @@ export const LOCATION_BY_OUTCOME = {
 
 /** Names the OCPs of a request that manage a cluster at this location. */
 export function listOcpsAt({ source, target }: RequestSpec, location: ClusterLocation | undefined): string[] {
-  const sources = location === 'source' || location === 'both' ? [source] : [];
-  return target !== undefined && (location === 'target' || location === 'both')
-    ? [...sources, target]
-    : sources;
+  const ocpNames: string[] = [];
+  if (location === 'source' || location === 'both') ocpNames.push(source);
+  if (target !== undefined && (location === 'target' || location === 'both')) ocpNames.push(target);
+  return ocpNames;
 }

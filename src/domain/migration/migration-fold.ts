@@ -1,6 +1,13 @@
 /** Applies events to the state of a migration. */
 
-import type { ClusterLocation, MigrationEvent, Operation } from '../events/events.ts';
+import { omit } from 'es-toolkit';
+import type {
+  ClusterLocation,
+  ClusterLocations,
+  MigrationEvent,
+  Operation,
+  RecoveryChosenEvent,
+} from '../events/events.ts';
 import {
   addDeletionRequests,
   clearClusters,
@@ -32,123 +39,134 @@ export function foldMigration(migration: MigrationState, event: MigrationEvent):
   return { ...foldOperation(migration, event), hostDeletion: foldHostDeletion(migration, event) };
 }
 
+/** Applies an event to the progress of deleting the migration's hosts from the source. */
 function foldHostDeletion(migration: MigrationState, event: MigrationEvent): HostDeletion {
   const { hostDeletion } = migration;
-  if (event.type === 'started' && !mayHaveLeftSource(migration)) return NO_HOST_DELETION;
-  if (event.type === 'hosts-retained') {
-    return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
+  switch (event.type) {
+    case 'started':
+      // A new start forgets the earlier attempt, unless a cluster, such as the standby, has already left the source.
+      return mayHaveLeftSource(migration) ? hostDeletion : NO_HOST_DELETION;
+    case 'hosts-retained':
+      return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
+    case 'operation-intended': {
+      if (event.intent.kind !== 'move-out') return hostDeletion;
+
+      // The move-out itself deletes hosts, so it counts as the first request for them.
+      const { intent, hostsToDelete = [], hasOnlyTheseHosts } = event;
+      const withoutEarlierRequests = resetClusters(hostDeletion, [intent.cluster]);
+      return addDeletionRequests(withoutEarlierRequests, { hosts: hostsToDelete, hasOnlyTheseHosts });
+    }
+    case 'host-deletion-requested':
+      return addDeletionRequests(hostDeletion, event);
+    case 'host-deletion-answered':
+      return { ...hostDeletion, rejection: event.rejection };
+    case 'host-deletion-deferred':
+      // The call was never sent, so the requests that were just appended for it are removed again.
+      return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
+    case 'stalled':
+      if (event.reason !== 'hosts-not-deleted') return hostDeletion;
+      return { ...hostDeletion, wasInventoryUnreadable: event.isInventoryUnreadable };
+    case 'hosts-deleted':
+      return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
+    case 'hosts-reappeared':
+      return revokeClearance(hostDeletion, event.clusters);
+    case 'recovery-chosen':
+      return clearClusters(hostDeletion, listOverriddenClusters(migration, event), 'overridden');
+    default:
+      return hostDeletion;
   }
-  if (event.type === 'operation-intended' && event.intent.kind === 'move-out') {
-    const reset = resetClusters(hostDeletion, [event.intent.cluster]);
-    return addDeletionRequests(reset, { ...event, hosts: event.hostsToDelete ?? [] });
-  }
-  if (event.type === 'host-deletion-requested') return addDeletionRequests(hostDeletion, event);
-  if (event.type === 'host-deletion-answered') return { ...hostDeletion, rejection: event.rejection };
-  if (event.type === 'host-deletion-deferred') {
-    return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
-  }
-  if (event.type === 'stalled' && event.reason === 'hosts-not-deleted') {
-    return { ...hostDeletion, wasInventoryUnreadable: event.isInventoryUnreadable };
-  }
-  if (event.type === 'hosts-deleted') {
-    return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
-  }
-  if (event.type === 'hosts-reappeared') return revokeClearance(hostDeletion, event.clusters);
-  if (event.type === 'recovery-chosen') {
-    return clearClusters(hostDeletion, listOverriddenClusters(migration, event), 'overridden');
-  }
-  return hostDeletion;
 }
 
-/** An operator overrides the wait with Take Over Anyway, or by continuing without a source that is unreachable. */
+/** Lists the clusters for whose host deletion an operator's decision stops waiting. */
 function listOverriddenClusters(
   migration: MigrationState,
-  { action, isOcpAbandoned }: Extract<MigrationEvent, { type: 'recovery-chosen' }>,
+  { action, isOcpAbandoned }: RecoveryChosenEvent,
 ): string[] {
-  const { operation } = migration;
-  const isOverride = action === 'take-over-anyway';
-  if (operation.kind === 'none') {
-    return isOverride
-      ? listClustersForHostCheck(migration).filter(
-          (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
-        )
-      : [];
+  const { operation, hostDeletion } = migration;
+
+  // If the operator goes on without the source during an operation there, the source cannot confirm any deletion.
+  if (operation.kind !== 'none') {
+    const abandonsSource = isOcpAbandoned && operation.intent.ocp === 'source';
+    return abandonsSource ? [operation.intent.cluster] : [];
   }
-  return isOcpAbandoned && operation.intent.ocp === 'source' ? [operation.intent.cluster] : [];
+
+  // Take Over Anyway covers every cluster whose hosts have not been seen gone.
+  if (action !== 'take-over-anyway') return [];
+  return listClustersForHostCheck(migration).filter((key) => hostDeletion.cleared[key] !== 'confirmed');
 }
 
+/**
+ * Applies an event to everything but the host deletion: the open operation, the known locations and the stall.
+ *
+ * @throws If the event is impossible in this state.
+ */
 function foldOperation(migration: MigrationState, event: MigrationEvent): MigrationState {
-  const { stallReason: _, ...unstalled } = migration;
   const { operation } = migration;
+  // An event that shows the migration going on also ends its stall, so most cases build on this.
+  const unstalled = omit(migration, ['stallReason']);
+
   switch (event.type) {
     case 'started':
       // The event has the current order, because primary and standby may have switched roles since the
       // approval.
       return { ...unstalled, clusters: event.clusters };
-    case 'operation-intended': {
-      const { areBackupsRecreated: _reset, ...withoutBackups } = unstalled;
-      return { ...withoutBackups, operation: { kind: 'sent', intent: event.intent } };
-    }
+    case 'ended':
+      return { ...unstalled, outcome: event.outcome };
+
+    // A move-out or takeover normally takes these four steps.
+    case 'operation-intended':
+      // After another operation, the backup strategies must be recreated again.
+      return {
+        ...omit(unstalled, ['areBackupsRecreated']),
+        operation: { kind: 'sent', intent: event.intent },
+      };
     case 'operation-accepted':
       if (operation.kind !== 'sent') throw new Error('no operation was sent');
       return { ...unstalled, operation: { kind: 'task', intent: operation.intent, id: event.taskId } };
-    case 'operation-deferred': {
-      const { pendingAction, skip } = event;
-      if (operation.kind !== 'task' || pendingAction === undefined) {
-        return { ...unstalled, operation: NO_OPERATION };
-      }
-      return { ...unstalled, operation: { ...operation, pendingAction, ...(skip && { skip }) } };
-    }
-    case 'operation-rejected':
-      return { ...unstalled, operation: NO_OPERATION, stallReason: 'rejected' };
     case 'operation-succeeded':
       if (operation.kind === 'none') throw new Error('no operation was sent');
       return { ...unstalled, operation: { kind: 'succeeded', intent: operation.intent } };
-    case 'task-recovery-sent':
-      if (operation.kind !== 'task' || operation.pendingAction === undefined) {
-        throw new Error('no recovery action is pending');
-      }
-      return { ...unstalled, operation: dropPendingAction(operation, operation.pendingAction) };
-    case 'operation-rolled-back':
-      return foldRolledBackOperation(unstalled, event.location);
-    case 'hosts-deleted':
-      return unstalled;
-    case 'sightings-changed':
-      return { ...migration, sightings: event.sightings };
-    case 'backups-recreated':
-      return { ...migration, areBackupsRecreated: true };
     case 'operation-confirmed': {
       if (operation.kind !== 'succeeded') throw new Error('no task has succeeded');
-      const { intent } = operation;
-      return {
-        ...unstalled,
-        operation: NO_OPERATION,
-        knownLocations: {
-          ...migration.knownLocations,
-          [intent.cluster]: getLocationAfter(intent, migration),
-        },
-      };
+      const location = getLocationAfter(operation.intent, migration);
+      const knownLocations = { ...migration.knownLocations, [operation.intent.cluster]: location };
+      return { ...unstalled, operation: NO_OPERATION, knownLocations };
     }
+
+    // These events say that a call had no effect.
+    case 'operation-deferred':
+      // If the unsent call was an operator's choice for a failed task, that choice is pending again.
+      if (operation.kind === 'task' && event.pendingAction !== undefined) {
+        return { ...unstalled, operation: setPendingAction(operation, event.pendingAction, event.skip) };
+      }
+      return { ...unstalled, operation: NO_OPERATION };
+    case 'operation-rejected':
+      return { ...unstalled, operation: NO_OPERATION, stallReason: 'rejected' };
+    case 'operation-rolled-back':
+      return foldRolledBackOperation(unstalled, event.location);
+
+    // Stalls, and the recovery from them.
     case 'stalled':
-      return {
-        ...migration,
-        // If `isResend` stayed set, a blocked resend could be sent later, even while the request is paused.
-        operation: operation.kind === 'none' ? NO_OPERATION : operation,
-        stallReason: event.reason,
-        // The locations of a `managed-twice` stall are only for the status. As known locations, they would make
-        // the cluster's return to one OCP look like another move in a console.
-        knownLocations: {
-          ...migration.knownLocations,
-          ...(event.reason !== 'managed-twice' && event.locations),
-        },
-      };
+      return foldStall(migration, event);
     case 'stall-cleared':
       // A pending retry applied to an earlier failure, and a later one needs a new decision.
       return { ...unstalled, operation: dropPendingAction(operation, 'retry') };
     case 'recovery-chosen':
       return foldRecoveryDecision(migration, event);
-    case 'ended':
-      return { ...unstalled, outcome: event.outcome };
+    case 'task-recovery-sent':
+      // The operator's choice is used up, so that it is sent only once.
+      if (operation.kind !== 'task' || operation.pendingAction === undefined) {
+        throw new Error('no recovery action is pending');
+      }
+      return { ...unstalled, operation: dropPendingAction(operation, operation.pendingAction) };
+    case 'hosts-deleted':
+      return unstalled;
+
+    // The remaining events do not end a stall.
+    case 'sightings-changed':
+      return { ...migration, sightings: event.sightings };
+    case 'backups-recreated':
+      return { ...migration, areBackupsRecreated: true };
     case 'scheduled':
     case 'credentials-delivered':
     case 'hosts-retained':
@@ -166,83 +184,153 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
   }
 }
 
+/** Stalls the migration, and records where someone has moved its clusters. An open operation stays open. */
+function foldStall(
+  migration: MigrationState,
+  { reason, locations }: Extract<MigrationEvent, { type: 'stalled' }>,
+): MigrationState {
+  // This withdraws `isResend`. A blocked resend could otherwise be sent later, even while the request is paused.
+  const operation = migration.operation.kind === 'none' ? NO_OPERATION : migration.operation;
+
+  // The locations of a `managed-twice` stall are only for the status. As known locations, they would make
+  // the cluster's return to one OCP look like another move in a console.
+  const newLocations = reason === 'managed-twice' ? {} : locations;
+  const knownLocations = { ...migration.knownLocations, ...newLocations };
+
+  return { ...migration, operation, stallReason: reason, knownLocations };
+}
+
 /** Returns where a confirmed operation leaves its cluster. */
 function getLocationAfter(
-  { kind, ocp, cluster }: Operation,
+  { kind, ocp: role, cluster }: Operation,
   { knownLocations }: MigrationState,
 ): ClusterLocation {
-  if (kind === 'takeover') return ocp;
+  if (kind === 'takeover') return role;
 
-  // A move-out that an operator went on without can finish after the takeover. It says nothing about the new OCP, and
-  // recording the cluster as unmanaged would allow a second takeover without a decision.
+  // A move-out leaves its cluster unmanaged, unless another OCP has it already. That happens if an operator went on
+  // without the source, whose move-out then finishes after the takeover. Recording the cluster as unmanaged would allow
+  // a second takeover without a decision.
   const before = knownLocations[cluster];
   return before === 'target' || before === 'other' ? before : 'none';
 }
 
-function dropPendingAction(operation: OperationState, action: 'retry' | 'roll-back'): OperationState {
-  return operation.kind === 'task' && operation.pendingAction === action
-    ? { kind: 'task', intent: operation.intent, id: operation.id }
-    : operation;
+/** Notes what OCP must be asked to do with a failed task. `skip` has the IDs of the subtasks to skip. */
+function setPendingAction(
+  operation: TaskOperation,
+  pendingAction: 'retry' | 'roll-back',
+  skip: readonly number[] | undefined,
+): TaskOperation {
+  if (skip === undefined) return { ...operation, pendingAction };
+  return { ...operation, pendingAction, skip };
 }
 
+/** Withdraws this action if it is the pending one, together with its subtasks to skip. */
+function dropPendingAction(operation: OperationState, action: 'retry' | 'roll-back'): OperationState {
+  if (operation.kind !== 'task' || operation.pendingAction !== action) return operation;
+  return { kind: 'task', intent: operation.intent, id: operation.id };
+}
+
+/**
+ * Closes an operation that was rolled back or aborted, and stalls the migration if that leaves it halfway.
+ *
+ * @param location Where the operation's cluster is now.
+ * @throws If no operation is open.
+ */
 function foldRolledBackOperation(migration: MigrationState, location: ClusterLocation): MigrationState {
   const { operation, destination } = migration;
   if (operation.kind === 'none') throw new Error('no operation was sent');
+
   const knownLocations = { ...migration.knownLocations, [operation.intent.cluster]: location };
-  if (isEveryClusterIn('source', knownLocations)) {
-    return { ...migration, operation: NO_OPERATION, knownLocations, destination: 'source' };
-  }
-  const stallReason = isTakenOverByOther(operation.intent, knownLocations)
-    ? 'moved-externally'
-    : 'task-rolled-back';
-  // If an operator asked for the rollback, it is expected and does not stall the migration.
-  return {
-    ...migration,
-    operation: NO_OPERATION,
-    knownLocations,
-    ...(leadsToDestination(destination, operation.intent) && { stallReason }),
-  };
+  const closed = { ...migration, operation: NO_OPERATION, knownLocations };
+
+  // With all clusters in the source, the migration becomes a rollback, so that the move-out is not repeated.
+  if (isEveryClusterIn('source', knownLocations)) return { ...closed, destination: 'source' };
+
+  // If an operator has chosen another destination, the operation was meant to be undone.
+  if (!leadsToDestination(destination, operation.intent)) return closed;
+
+  // The migration still needed the operation, so an operator must decide how it goes on.
+  const isSuperseded = isTakenOverByOther(operation.intent, knownLocations);
+  return { ...closed, stallReason: isSuperseded ? 'moved-externally' : 'task-rolled-back' };
 }
 
-function foldRecoveryDecision(
-  { stallReason, ...migration }: MigrationState,
-  event: Extract<MigrationEvent, { type: 'recovery-chosen' }>,
-): MigrationState {
-  const { action, locations, clusters, skip, waivedOcps, isOcpAbandoned } = event;
+/** Applies an operator's recovery action. It ends the stall, may change the destination, and settles the open operation. */
+function foldRecoveryDecision(migration: MigrationState, event: RecoveryChosenEvent): MigrationState {
+  const { action, clusters, waivedOcps, isOcpAbandoned } = event;
   const { operation } = migration;
+
+  // The migration goes on from what was observed at the click, and no longer waits for the OCPs that the operator waived.
   const destination = getRecoveryDestination(migration, action);
-  // While an operation is open, only its result decides where its cluster is.
-  const isReliable = ([cluster, location]: [string, ClusterLocation]) =>
-    location !== 'unknown' && operation.intent?.cluster !== cluster;
-  const knownLocations = {
-    ...migration.knownLocations,
-    ...Object.fromEntries(Object.entries(locations).filter(isReliable)),
+  const knownLocations = mergeObservedLocations(migration, event.locations);
+  const sightings = migration.sightings?.filter((sighting) => !waivedOcps?.includes(sighting.ocp));
+  const next = {
+    ...omit(migration, ['stallReason']),
+    clusters,
+    destination,
+    knownLocations,
+    sightings,
+    waivedOcps,
   };
-  const sightings = migration.sightings?.filter(({ ocp }) => !waivedOcps?.includes(ocp));
-  const next = { ...migration, clusters, destination, knownLocations, sightings, waivedOcps };
-  // With a new destination, the next operation is a different one, so it must not count as a resend.
-  const isSameDestination = destination === migration.destination;
-  if (operation.kind === 'none') return isSameDestination ? next : { ...next, operation: NO_OPERATION };
-  if (isOcpAbandoned && operation.intent.ocp !== destination) {
+
+  // The operator may give up an operation in an unreachable OCP, unless the cluster is to end up there. If OCP hz dies
+  // during the move-out of `payments`, for example, the cluster counts as unmanaged, so that OCP sh can take it over.
+  if (operation.kind !== 'none' && isOcpAbandoned && operation.intent.ocp !== destination) {
     return {
       ...next,
       knownLocations: { ...knownLocations, [operation.intent.cluster]: 'none' },
       operation: NO_OPERATION,
     };
   }
-  if (operation.kind === 'task') {
-    // The OCP has accepted this task, so it is retried or rolled back there first.
-    const pendingAction: NonNullable<TaskOperation['pendingAction']> =
-      action !== 'roll-back' && leadsToDestination(destination, operation.intent) ? 'retry' : 'roll-back';
-    // Only a task that was seen to fail is retried. If its OCP was unreachable, Moveout keeps observing.
-    if (pendingAction === 'retry' && stallReason !== 'task-failed') {
-      return { ...next, operation: dropPendingAction(operation, 'roll-back') };
-    }
-    return { ...next, operation: { ...operation, pendingAction, ...(skip && { skip }) } };
+
+  return { ...next, operation: getOperationAfterDecision(migration, event, destination) };
+}
+
+/** Returns the known locations, updated with those that were observed when an operator decided. */
+function mergeObservedLocations(
+  { knownLocations, operation }: MigrationState,
+  observed: ClusterLocations,
+): ClusterLocations {
+  const merged = { ...knownLocations };
+  for (const [cluster, location] of Object.entries(observed)) {
+    // While an operation is open, only its result decides where its cluster is.
+    const hasOpenOperation = operation.intent?.cluster === cluster;
+    if (location !== 'unknown' && !hasOpenOperation) merged[cluster] = location;
   }
-  // An unreachable OCP may have accepted the operation, so Moveout keeps observing. In every other case the
-  // operator has checked that it was not accepted.
-  if (stallReason === 'unreachable') return next;
+  return merged;
+}
+
+/**
+ * Returns what a recovery action makes of the open operation: it is retried, rolled back, observed further or closed.
+ *
+ * @param migration The stalled migration, before the decision.
+ * @param destination Where the clusters go after the decision.
+ */
+function getOperationAfterDecision(
+  migration: MigrationState,
+  { action, skip }: RecoveryChosenEvent,
+  destination: MigrationState['destination'],
+): OperationState {
+  const { operation, stallReason } = migration;
+
+  // With a new destination, the next operation is a different one, so it must not count as a resend.
+  const isSameDestination = destination === migration.destination;
+  if (operation.kind === 'none') return isSameDestination ? operation : NO_OPERATION;
+
+  // The OCP has accepted a task, so that is rolled back or retried there first.
+  if (operation.kind === 'task') {
+    const isTaskWanted = action !== 'roll-back' && leadsToDestination(destination, operation.intent);
+    if (!isTaskWanted) return setPendingAction(operation, 'roll-back', skip);
+    if (stallReason === 'task-failed') return setPendingAction(operation, 'retry', skip);
+
+    // Only a task that was seen to fail is retried. If its OCP was unreachable, Moveout keeps observing, and withdraws
+    // a rollback that it could not send.
+    return dropPendingAction(operation, 'roll-back');
+  }
+
+  // An unreachable OCP may have accepted the operation, so Moveout keeps observing.
+  if (stallReason === 'unreachable') return operation;
+
+  // In every other case the operator has checked that it did not take effect, so it is closed and can be sent again.
   const isResend = isSameDestination && operation.intent.kind === 'move-out';
-  return { ...next, operation: isResend ? { kind: 'none', isResend } : NO_OPERATION };
+  return isResend ? { kind: 'none', isResend } : NO_OPERATION;
 }

@@ -40,6 +40,7 @@ export type OperationState =
   /** OCP's task has succeeded, but the cluster list has not confirmed the result yet. */
   | { readonly kind: 'succeeded'; readonly intent: Operation };
 
+/** An open operation for which OCP has started a task. */
 export type TaskOperation = Extract<OperationState, { kind: 'task' }>;
 
 /** Everything that the state machine needs to know about a migration. It is folded from events. */
@@ -101,11 +102,17 @@ export function mayHaveLeftSource({
   destination,
   stallReason,
 }: MigrationState): boolean {
+  // A second OCP has a cluster, although the known locations do not record that.
   if (stallReason === 'managed-twice') return true;
-  const hasOperation = operation.kind !== 'none' || operation.isResend === true;
+
+  // An OCP may be moving a cluster right now, or an operator has asked to send its move-out again.
+  if (operation.kind !== 'none' || operation.isResend === true) return true;
+
   // A rollback counts as having left until it ends. Once its clusters are back, it would otherwise look like a
   // migration that has yet to start.
-  return hasOperation || destination === 'source' || !isEveryClusterIn('source', knownLocations);
+  if (destination === 'source') return true;
+
+  return !isEveryClusterIn('source', knownLocations);
 }
 
 export function isEveryClusterIn(role: OcpRole, locations: ClusterLocations): boolean {
@@ -150,36 +157,30 @@ export function hasUnmanagedCluster({
   return destination !== 'none' && Object.values(knownLocations).includes('none');
 }
 
-/**
- * Lists the clusters that have moved out and whose hosts must be checked before the migration continues.
- * A rollback needs no such check, and nothing is deleted while the migration is stalled for another reason.
- */
-export function listClustersForHostCheck({
-  clusters,
-  knownLocations,
-  destination,
-  operation,
-  stallReason,
-  hostDeletion,
-}: MigrationState): string[] {
-  if (
-    destination === 'source' ||
-    operation.kind !== 'none' ||
-    (stallReason !== undefined && stallReason !== 'hosts-not-deleted')
-  ) {
-    return [];
-  }
-  const { cleared } = hostDeletion;
-  const needsCheck = (key: string) =>
-    destination === 'target' ? cleared[key] !== 'overridden' : !(key in cleared);
-  return clusters.filter((key) => knownLocations[key] === 'none' && needsCheck(key));
+/** Lists the keys of the clusters that have moved out, and whose hosts must be checked before the migration continues. */
+export function listClustersForHostCheck(migration: MigrationState): string[] {
+  const { clusters, knownLocations, destination, operation, stallReason, hostDeletion } = migration;
+
+  // A rollback returns the clusters to the source, so it does not wait for their hosts to go.
+  if (destination === 'source') return [];
+
+  // A check can lead to a deletion, and nothing is deleted during an operation or a stall that has another reason.
+  const isStalledOtherwise = stallReason !== undefined && stallReason !== 'hosts-not-deleted';
+  if (operation.kind !== 'none' || isStalledOtherwise) return [];
+
+  // A host may come back, so the check is repeated before each attempt at the takeover, unless an operator has
+  // overridden it. Without a target, the first result is final.
+  const movedOut = clusters.filter((key) => knownLocations[key] === 'none');
+  if (destination === 'target') return movedOut.filter((key) => hostDeletion.cleared[key] !== 'overridden');
+  return movedOut.filter((key) => !(key in hostDeletion.cleared));
 }
 
-/** Whether an action decides where the clusters go, as opposed to continuing on the way that they are. */
+/** Whether an action sets the migration's destination. Any other action, such as a retry, keeps the current one. */
 export function choosesDestination(action: ActionKind): boolean {
   return action === 'roll-back' || action === 'roll-forward';
 }
 
+/** Returns where the clusters go after an action: back to the source, on as approved, or where they were going. */
 export function getRecoveryDestination(
   { destination, approvedDestination }: MigrationState,
   action: ActionKind,
@@ -189,33 +190,37 @@ export function getRecoveryDestination(
 }
 
 /**
- * Finds the OCP that may already manage a cluster that the recovery action would send to the other OCP. If
- * that OCP is unreachable, the confirmation modal names it.
+ * Finds the OCP that may already manage a cluster that a recovery action would give to the other OCP. A rollback has
+ * OCP hz take `payments` over, for example, so OCP sh competes. If that OCP is unreachable, the confirmation names it.
  *
- * @returns `undefined` if the action cannot leave a cluster managed by both OCPs.
+ * @returns The OCP's role, or `undefined` if the action cannot leave a cluster managed by both OCPs.
  */
 export function findCompetingOcp(migration: MigrationState, action: ActionKind): OcpRole | undefined {
   const { operation, stallReason } = migration;
   if (stallReason === undefined) return undefined;
-  // The source may still manage the cluster. Without a target, the operator must not continue without the source,
-  // because only it can confirm the move-out.
+
+  // When an operator continues to the target, the source may still manage the cluster. A request without a target is
+  // excluded: only the source can confirm its move-out, so the operator must not go on without the source.
   if (action === 'roll-forward' && migration.approvedDestination === 'target') return 'source';
+
+  // No OCP competes if nothing is to be taken over, or no cluster has moved yet.
   const destination = getRecoveryDestination(migration, action);
-  // Retrying a move-out takes nothing over, and it cannot finish until the source responds.
-  const isRetryingMoveOut =
-    !choosesDestination(action) &&
-    (operation.kind === 'sent' || operation.kind === 'task') &&
-    operation.intent.kind === 'move-out';
-  if (destination === 'none' || isRetryingMoveOut || !mayHaveLeftSource(migration)) return undefined;
+  if (destination === 'none' || !mayHaveLeftSource(migration)) return undefined;
+
+  // Retrying a move-out takes nothing over either, and it cannot finish until the source responds.
+  const isOperationUnfinished = operation.kind === 'sent' || operation.kind === 'task';
+  const isMovingOut = isOperationUnfinished && operation.intent.kind === 'move-out';
+  if (isMovingOut && !choosesDestination(action)) return undefined;
+
   return destination === 'source' ? 'target' : 'source';
 }
 
 /** Whether an operation brings its cluster closer to the destination. */
 export function leadsToDestination(
   destination: MigrationState['destination'],
-  { kind, ocp }: Operation,
+  { kind, ocp: role }: Operation,
 ): boolean {
-  return kind === 'move-out' ? destination !== 'source' : ocp === destination;
+  return kind === 'move-out' ? destination !== 'source' : role === destination;
 }
 
 /**
@@ -227,6 +232,7 @@ export function needsPreparation({ history, knownLocations, destination, operati
   return !history.hasMovedOut && Object.values(knownLocations).includes('source');
 }
 
+/** Lists the specs of the clusters whose last recorded location is the source. */
 export function listSpecsInSource({ clusterSpecs, knownLocations }: Migration): readonly ClusterSpec[] {
   return clusterSpecs.filter((clusterSpec) => knownLocations[getClusterKey(clusterSpec)] === 'source');
 }

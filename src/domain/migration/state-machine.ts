@@ -47,7 +47,7 @@ import {
   isMovedExternally,
   isOperationReflected,
   isOperationUnobservable,
-  isRetriedExternally,
+  isStallOrRetryObsolete,
   isStallResolved,
   isTakeoverSuperseded,
   mayBeManagedTwice,
@@ -69,6 +69,7 @@ export type Transition = readonly [
 
 /** All transitions, in order of priority. */
 export const TRANSITIONS: readonly Transition[] = [
+  // These come first, whatever the state of the operation.
   [
     'any',
     'a takeover has stalled or failed, and another OCP now manages the cluster',
@@ -94,10 +95,12 @@ export const TRANSITIONS: readonly Transition[] = [
     stallIfLasting('unreachable'),
   ],
 
+  // The intent is stored, but Moveout does not know yet whether OCP has accepted the call.
   ['sent', 'the OCP has a task for the operation', hasTask(), attachTask],
   ['sent', 'the cluster list shows the result of the operation', isOperationReflected, storeSuccess],
   ['sent', 'the OCP responds but shows no trace of the operation', always, stallIfLasting('outcome-unknown')],
 
+  // OCP has started a task. While that simply runs, no transition applies, and the migration waits.
   ['task', 'the task has succeeded', hasTask('succeeded'), storeSuccess],
   ['task', 'the task was rolled back or aborted', hasTask('rolled-back'), abandonOperation],
   [
@@ -107,8 +110,9 @@ export const TRANSITIONS: readonly Transition[] = [
     applyTaskRecovery,
   ],
   ['task', 'the task has failed', hasTask('failed'), stallOnTask],
-  ['task', 'someone has retried the task in the console', isRetriedExternally, clearStall],
+  ['task', 'someone has retried the task in the console', isStallOrRetryObsolete, clearStall],
 
+  // The task has succeeded, and the cluster list must confirm that.
   [
     'succeeded',
     'the cluster list does not show the result yet',
@@ -117,6 +121,7 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
   ['succeeded', 'the cluster list shows the result', always, confirmOperation],
 
+  // No operation is open. First, Moveout makes sure that it knows where things stand.
   ['none', 'a task started in a console is running', hasTask('running', 'rolling-back'), wait],
   ['none', 'a task started in a console has failed', hasFailedExternalTask, adoptTask],
   ['none', 'a deleted host has reappeared in the source', hasReappearedHost, awaitHostsAgain],
@@ -126,6 +131,8 @@ export const TRANSITIONS: readonly Transition[] = [
     hasClusterLocated('unknown'),
     stallIfLasting('unreachable'),
   ],
+
+  // The migration ends once its clusters have arrived and have their backup strategies.
   [
     'none',
     'all clusters are in the target, and one is still busy',
@@ -140,7 +147,11 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
   ['none', 'all clusters are in the target', areAllLocated('target'), endWithOutcome('migrated')],
   ['none', 'all clusters are back in the source', hasReachedDestination, endWithOutcome('rolled-back')],
+
+  // Any other change in a console needs an operator.
   ['none', 'a cluster is not in its last recorded location', isMovedExternally, stallOnMove],
+
+  // The hosts of a cluster that has moved out must leave the source before the next operation.
   [
     'none',
     'a cluster has moved out, and one of its hosts now runs another service',
@@ -167,6 +178,8 @@ export const TRANSITIONS: readonly Transition[] = [
     stallOnHosts,
   ],
   ['none', 'a host awaits deletion, or the host list cannot be read', mayHaveBlockingHost, wait],
+
+  // Nothing else is in the way, so the clusters move: first all move-outs, and then all takeovers.
   [
     'none',
     'a cluster must still move, but the migration is stalled and no operator has decided',
@@ -196,12 +209,14 @@ export function decideNextStep(
   transitions = TRANSITIONS,
 ): NextStep & { readonly transition?: string } {
   if (migration.outcome !== undefined) return { kind: 'wait' };
+
+  // The table is in order of priority, so the first transition that fits the operation and the observation is taken.
   const input = { ...observation, migration };
-  const transition = transitions.find(
-    ([operationState, , guard]) =>
-      (operationState === 'any' || operationState === migration.operation.kind) && guard(input),
-  );
-  if (transition === undefined) return { kind: 'wait' };
-  const [operationState, condition, , effect] = transition;
-  return { ...effect.step(input), transition: `${operationState}: ${condition}` };
+  for (const [operationState, condition, guard, effect] of transitions) {
+    const fitsOperation = operationState === 'any' || operationState === migration.operation.kind;
+    if (fitsOperation && guard(input)) {
+      return { ...effect.step(input), transition: `${operationState}: ${condition}` };
+    }
+  }
+  return { kind: 'wait' };
 }

@@ -17,7 +17,7 @@ export interface WatchdogObservation {
   readonly locations?: ClusterLocations | undefined;
   /** Since when {@link isWatched} has held, or when the migration was last seen stalled. */
   readonly watchedSince?: string | undefined;
-  /** When it last saw progress; see {@link isUnderControl}. OCP's acceptance of an operation counts too. */
+  /** When this process last saw progress; see {@link isUnderControl}. OCP's acceptance of an operation counts too. */
   readonly underControlAt?: string | undefined;
 }
 
@@ -26,37 +26,57 @@ export function isUnderControl(
   migration: MigrationState,
   { task, hosts, locations, areAllInSource }: Observation,
 ): boolean {
-  const isManaged = (key: string) => !['none', 'unknown'].includes(locations[key] ?? 'unknown');
   const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
   const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;
+  if (isTaskRunning || isDeletingHost) return true;
+
   // An unreachable target makes the location unknown, which would raise an alert for a cluster that never left.
-  const isWaitingInSource = isPending(migration) && areAllInSource === true;
-  return isTaskRunning || isDeletingHost || isWaitingInSource || migration.clusters.every(isManaged);
+  if (isPending(migration) && areAllInSource === true) return true;
+
+  return migration.clusters.every((key) => {
+    const location = locations[key] ?? 'unknown';
+    return location !== 'none' && location !== 'unknown';
+  });
 }
 
-/** Returns when a migration last made progress, if it is watched and that was over two minutes ago. */
+/**
+ * Decides whether the watchdog alerts about a migration, which it does after two minutes without progress.
+ *
+ * @returns When the migration last made progress, in ISO 8601; `undefined` if there is no reason to alert.
+ */
 export function findIdleSince(
   migration: Migration,
   { locations, watchedSince, underControlAt }: WatchdogObservation,
   now: Date,
 ): string | undefined {
   if (watchedSince === undefined || !isWatched(migration, locations)) return undefined;
+
+  // After a restart or a stall, the migration first gets a moment to continue.
   const getAgeMs = (time: string) => now.getTime() - Date.parse(time);
-  const { progressAt = watchedSince, decidedAt = '' } = migration.history;
-  // An event may be stored long after its cause, and would then postpone the alert. Its time therefore counts only
-  // if it is older than this process's first look.
-  const seenAt = underControlAt ?? (progressAt < watchedSince ? progressAt : watchedSince);
-  // If the clock has been set back since a decision, its time is in the future and would postpone the alert.
-  const since = decidedAt > seenAt && getAgeMs(decidedAt) >= 0 ? decidedAt : seenAt;
-  return getAgeMs(since) >= MAX_IDLE_MS + GRACE_MS && getAgeMs(watchedSince) >= GRACE_MS ? since : undefined;
+  if (getAgeMs(watchedSince) < GRACE_MS) return undefined;
+
+  // The idle time counts from the last progress that this process has seen. Without any, it counts from the start of
+  // the watch, or from stored progress before that. A later event does not count, because it may have been stored long
+  // after its cause, and would then postpone the alert.
+  const { progressAt, decidedAt } = migration.history;
+  const hasEarlierProgress = progressAt !== undefined && progressAt < watchedSince;
+  let idleSince = underControlAt ?? (hasEarlierProgress ? progressAt : watchedSince);
+
+  // An operator's decision restarts the count, unless it lies in the future because the clock has been set back.
+  if (decidedAt !== undefined && decidedAt > idleSince && getAgeMs(decidedAt) >= 0) idleSince = decidedAt;
+
+  return getAgeMs(idleSince) >= MAX_IDLE_MS + GRACE_MS ? idleSince : undefined;
 }
 
-/** Whether a cluster that should be taken over was seen gone, or its move-out was sent. A stall has its own alert. */
+/** Whether the watchdog covers a migration: a cluster was recorded or seen in no OCP, or its move-out was sent. */
 export function isWatched(
   { approvedDestination, operation, knownLocations, stallReason }: MigrationState,
   observed: ClusterLocations = {},
 ): boolean {
+  // Without a target, the clusters are meant to be unmanaged. A stall has its own alert.
+  if (approvedDestination !== 'target' || stallReason !== undefined) return false;
+
   const isMovingOut = operation.intent?.kind === 'move-out';
   const isGone = [knownLocations, observed].some((locations) => Object.values(locations).includes('none'));
-  return approvedDestination === 'target' && stallReason === undefined && (isMovingOut || isGone);
+  return isMovingOut || isGone;
 }
