@@ -1,4 +1,5 @@
 /** Decides for each host whether it may be deleted from the source OCP's inventory. */
+import { uniq } from 'es-toolkit';
 import {
   type ClusterIdentity,
   getClusterKey,
@@ -58,8 +59,9 @@ export function classifyHost(host: ClassifiableHost, facts: HostFacts): HostDisp
 }
 
 /**
- * Leaves out the unreadable OCPs that are not the target. After the move-out nothing waits for them:
- * the hosts that they used in their last response are already recorded as retained, and the others count as unused.
+ * Leaves out the unreadable OCPs other than the target, so that a cluster that has moved out does not stay unmanaged
+ * because a third OCP is down. The hosts that such an OCP used when it last responded are already recorded as retained,
+ * and the others count as unused.
  */
 export function omitUnreadableThirdOcps(
   listings: readonly OcpListing[],
@@ -68,17 +70,22 @@ export function omitUnreadableThirdOcps(
   return listings.filter((listing) => 'clusters' in listing || listing.ocp === target);
 }
 
+/** Lists everything that runs on a host besides the cluster that moves out, in the source or in another OCP. */
 function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts): HostUser[] {
+  // The source names the host's services itself. If it has not reported them, that makes the host unknown, not used.
   const inSource = listOtherServices(host, cluster)
     .filter(({ type }) => type !== UNREPORTED_SERVICES.type)
     .map((service) => ({ ...service, ocp: cluster.ocp }));
-  const otherListings = listings.filter(({ ocp }) => ocp !== cluster.ocp);
+
+  // Another OCP may manage a cluster or an OBProxy at the same address. The migrating cluster itself does not count.
+  const otherListings = listings.filter((listing) => listing.ocp !== cluster.ocp);
   const otherClusters = otherListings.flatMap((listing) =>
     listClustersOnHost(host.address, listing)
       .filter((key) => key !== getClusterKey(cluster))
       .map((name) => ({ type: 'OB_CLUSTER', name, ocp: listing.ocp })),
   );
   const otherProxies = otherListings.flatMap((listing) => listProxiesOnHost(host.address, listing));
+
   return [...inSource, ...otherClusters, ...otherProxies];
 }
 
@@ -90,7 +97,10 @@ function listProxiesOnHost(address: string, listing: OcpListing): HostUser[] {
     .map((name) => ({ type: 'OB_PROXY', name, ocp: listing.ocp }));
 }
 
-/** Uses both of an OCP's lists, because older cluster lists name only the root servers. */
+/**
+ * Lists the keys of the clusters that an OCP has at an address. This uses its host list as well as its cluster list,
+ * because older cluster lists name only the root servers.
+ */
 function listClustersOnHost(address: string, listing: OcpListing): string[] {
   if (!('clusters' in listing)) return [];
   const byServer = listManagedClusters([listing])
@@ -99,14 +109,22 @@ function listClustersOnHost(address: string, listing: OcpListing): string[] {
   const byService = (listing.hosts ?? [])
     .filter((host) => host.address === address)
     .flatMap(listHostedClusters);
-  return [...new Set([...byServer, ...byService])];
+  return uniq([...byServer, ...byService]);
 }
 
+/** Names the OCPs that leave open whether something else runs on a host. */
 function listUnreadableOcps({ services }: ClassifiableHost, { cluster, listings }: HostFacts): string[] {
-  // A host that runs a cluster and has no address might be this one.
-  const isInconclusive = (listing: OcpListing) =>
-    'unreadable' in listing || listClustersOnHost(UNREPORTED_ADDRESS, listing).length > 0;
-  const others = listings.filter((listing) => isInconclusive(listing) && listing.ocp !== cluster.ocp);
-  const hasUnreportedServices = services.some(({ type }) => type === UNREPORTED_SERVICES.type);
-  return [...(hasUnreportedServices ? [cluster.ocp] : []), ...others.map(({ ocp }) => ocp)];
+  const ocpNames: string[] = [];
+
+  // The source must report the host's services.
+  if (services.some(({ type }) => type === UNREPORTED_SERVICES.type)) ocpNames.push(cluster.ocp);
+
+  // Every other OCP must respond. If it runs a cluster on a host whose address it omits, that might be this host.
+  for (const listing of listings) {
+    if (listing.ocp === cluster.ocp) continue;
+    const isInconclusive =
+      'unreadable' in listing || listClustersOnHost(UNREPORTED_ADDRESS, listing).length > 0;
+    if (isInconclusive) ocpNames.push(listing.ocp);
+  }
+  return ocpNames;
 }

@@ -62,8 +62,9 @@ export function isBlockingHost({ status, disposition }: RemainingHost): boolean 
 const MAX_DELETION_REPEATS = 3;
 
 /**
- * Whether Moveout must ask the source to delete a host. It asks once, and once more if the host was offline then.
- * While the host stays online, the request is repeated up to three times, whatever the source has answered.
+ * Whether Moveout must ask the source to delete a host, for the first time or again.
+ *
+ * @param isRepeatDue Whether a minute has passed since the last request.
  */
 export function needsDeletionRequest(
   host: RemainingHost,
@@ -71,20 +72,22 @@ export function needsDeletionRequest(
   isRepeatDue = false,
 ): boolean {
   if (host.disposition.kind !== 'delete') return false;
-  const covering = requests.filter(
+
+  // A request that was made while the host was offline counts only as long as it stays offline.
+  const earlierRequests = requests.filter(
     ({ name, isOffline }) => name === host.name && (!isOffline || host.status === 'offline'),
   );
-  if (covering.length === 0) return true;
-  return host.status === 'online' && isRepeatDue && covering.length <= MAX_DELETION_REPEATS;
+  if (earlierRequests.length === 0) return true;
+
+  // While the host stays online, the request is repeated up to three times, whatever the source has answered.
+  return host.status === 'online' && isRepeatDue && earlierRequests.length <= MAX_DELETION_REPEATS;
 }
 
 /** Describes hosts as an event stores them when their deletion is requested. */
 export function toDeletionRequests(hosts: readonly RemainingHost[]): DeletionRequest[] {
-  return hosts.map(({ cluster, name, status }) => ({
-    cluster,
-    name,
-    ...(status === 'offline' && { isOffline: true }),
-  }));
+  return hosts.map(({ cluster, name, status }) =>
+    status === 'offline' ? { cluster, name, isOffline: true } : { cluster, name },
+  );
 }
 
 /** Records that the hosts of these clusters no longer delay the takeover. */

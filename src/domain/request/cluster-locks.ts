@@ -1,4 +1,4 @@
-/** Keeps a cluster out of two requests. Each locks its cluster keys in the source and the target. */
+/** Keeps a cluster from being in two requests at once. A request locks each of its clusters in the source and the target. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getFollowUpRule } from '../follow-up/follow-up-rules.ts';
@@ -9,24 +9,31 @@ import type { MigrationRequest } from './request.ts';
 /** Returns the key that locks a cluster in one OCP. */
 export function toLockKey(
   cluster: { readonly name: string; readonly obClusterId: number },
-  ocp: string,
+  ocpName: string,
 ): string {
-  return `${getClusterKey(cluster)} in ${ocp}`;
+  return `${getClusterKey(cluster)} in ${ocpName}`;
 }
 
-/** Lists the locks that a request holds. A cluster's locks end once its migration has ended and its follow-ups are closed. */
+/** Lists the locks that a request holds, such as `payments:1 in hz`. */
 export function listLockKeys(request: MigrationRequest): string[] {
   const { source, target = source } = request.spec;
-  const followUps = listFollowUps(request).filter(
+  const lockingFollowUps = listFollowUps(request).filter(
     (followUp) => getFollowUpRule(followUp, request.spec).locksCluster,
   );
-  return request.migrations.flatMap((migration) =>
-    migration.clusterSpecs.flatMap((clusterSpec) => {
-      const followUp = followUps.find(({ cluster }) => cluster === getClusterKey(clusterSpec));
-      if (followUp === undefined && !isUnfinished(migration)) return [];
-      return [source, target, ...(followUp?.ocps ?? [])].map((ocp) => toLockKey(clusterSpec, ocp));
-    }),
-  );
+
+  const lockKeys: string[] = [];
+  for (const migration of request.migrations) {
+    for (const clusterSpec of migration.clusterSpecs) {
+      // A cluster is released once its migration has ended and its follow-ups are closed.
+      const followUp = lockingFollowUps.find(({ cluster }) => cluster === getClusterKey(clusterSpec));
+      if (followUp === undefined && !isUnfinished(migration)) continue;
+
+      // If a check has found the cluster in a third OCP, it is locked there too.
+      const ocpNames = [source, target, ...(followUp?.ocps ?? [])];
+      lockKeys.push(...ocpNames.map((ocpName) => toLockKey(clusterSpec, ocpName)));
+    }
+  }
+  return lockKeys;
 }
 
 /** Whether a request holds one of these locks. */

@@ -1,5 +1,6 @@
 /** The one log of what users decided about a request. The thread, the summary and the audit log read it. */
 
+import { uniq } from 'es-toolkit';
 import type { ActionKind, MissingBackup, RequestEvent } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import type { FailedSubtask } from '../failure/failure.ts';
@@ -22,7 +23,9 @@ export interface Decision {
   readonly followUps?: readonly FollowUpRef[] | undefined;
   /** The strategies that an operator chose to continue without. */
   readonly missingBackups?: readonly MissingBackup[] | undefined;
+  /** Whether that choice also applies to the migrations that had not ended yet. */
   readonly coversRest?: boolean;
+  /** For Skip Failed Step, the subtasks that were skipped. */
   readonly skipped?: readonly Pick<FailedSubtask, 'name' | 'host'>[];
   /** The names of the unreachable OCPs that the operator chose to continue without. */
   readonly waivedOcps?: readonly string[] | undefined;
@@ -42,32 +45,38 @@ export function toDecision(
   const { action, actor: by, at } = event;
   if (action === undefined) return undefined;
   const entry = { action, seq: request.seq + 1, by, at };
+
+  // Closing follow-ups concerns the clusters that they name. The follow-up of an OBProxy names none.
   if (event.type === 'follow-ups-closed') {
-    const { followUps, reason: detail } = event;
-    return {
-      ...entry,
-      clusters: [...new Set(followUps.flatMap(({ cluster }) => cluster ?? []))],
-      followUps,
-      detail,
-    };
+    const { followUps, reason } = event;
+    const clusters = followUps.map(({ cluster }) => cluster).filter((cluster) => cluster !== undefined);
+    return { ...entry, clusters: uniq(clusters), followUps, detail: reason };
   }
+
+  // Any other action concerns the clusters of one migration, or else those of the whole request.
   const migration = 'migration' in event ? request.migrations[event.migration] : undefined;
-  const skip = (event.type === 'recovery-chosen' && event.skip) || [];
-  const failed = migration?.history.stall?.task?.subtasks ?? [];
-  return {
+  const clusters = migration?.clusters ?? request.migrations.flatMap((candidate) => candidate.clusters);
+
+  // What an override skips or leaves behind is not in its event, but in the stall that it answers.
+  const stall = migration?.history.stall;
+  const decision: Decision = {
     ...entry,
-    clusters: migration?.clusters ?? request.migrations.flatMap(({ clusters }) => clusters),
+    clusters,
     detail: event.type === 'closed' ? event.reason : undefined,
-    ...(action === 'skip-backups' && {
-      missingBackups: migration?.history.stall?.missingBackups,
-      coversRest: 'coversRest' in event,
-    }),
-    skipped: failed.filter(({ id }) => skip.includes(id)),
+    skipped: listSkippedSubtasks(event, stall?.task?.subtasks ?? []),
     waivedOcps: getWaivedOcps(event),
-    remainingHosts: action === 'take-over-anyway' ? migration?.history.stall?.hosts : undefined,
+    remainingHosts: action === 'take-over-anyway' ? stall?.hosts : undefined,
   };
+  if (action !== 'skip-backups') return decision;
+  return { ...decision, missingBackups: stall?.missingBackups, coversRest: 'coversRest' in event };
 }
 
+function listSkippedSubtasks(event: RequestEvent, failedSubtasks: readonly FailedSubtask[]): FailedSubtask[] {
+  if (event.type !== 'recovery-chosen') return [];
+  return failedSubtasks.filter(({ id }) => event.skip?.includes(id));
+}
+
+/** Returns the names of the OCPs that an operator chose to go on without in this very decision. */
 function getWaivedOcps(event: RequestEvent): readonly string[] | undefined {
   if (event.type !== 'recovery-chosen') return undefined;
 

@@ -1,5 +1,6 @@
 /** Folds the events of a request into its current state. */
 
+import { uniq } from 'es-toolkit';
 import { formatError } from '../../lib/errors.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type {
@@ -41,6 +42,8 @@ export class InvalidHistoryError extends Error {
 export function foldRequest(id: string, events: readonly RequestEvent[]): MigrationRequest {
   const [first, ...rest] = events;
   if (first?.type !== 'requested') throw new InvalidHistoryError(`${id}: the first event is not "requested"`);
+
+  // The first event has the spec. Every migration begins with its clusters in the source.
   const { at, spec } = first;
   const destination = spec.target === undefined ? 'none' : 'target';
   const migrations = spec.migrations.map((clusterSpecs) => ({
@@ -49,7 +52,7 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     history: EMPTY_HISTORY,
   }));
 
-  return rest.reduce(applyEvent, {
+  const submitted: MigrationRequest = {
     id,
     seq: 1,
     spec,
@@ -64,7 +67,8 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     proxyChecks: {},
     requestedProxies: [],
     closedFollowUps: [],
-  });
+  };
+  return rest.reduce(applyEvent, submitted);
 }
 
 /**
@@ -73,38 +77,48 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
  * @throws {InvalidHistoryError} If the event is impossible in the request's state.
  */
 export function applyEvent(before: MigrationRequest, event: RequestEvent): MigrationRequest {
+  // Every event gets the next sequence number, and one that a user's action caused also enters the decision log.
+  const seq = before.seq + 1;
   const decision = toDecision(event, before);
   const decisions = decision === undefined ? before.decisions : [...before.decisions, decision];
-  const request = { ...before, seq: before.seq + 1, decisions };
+  let request: MigrationRequest = { ...before, seq, decisions };
+
   try {
-    const after =
+    request =
       'migration' in event ? applyMigrationEvent(request, event) : applyLifecycleEvent(request, event);
-    const settled = endIfComplete(pauseIfWorse(before, after, event), event.at);
-    return updateProxyWait(settled, event);
+
+    // These consequences have no events of their own. They are derived from the new state.
+    request = pauseOnUnapprovedResult(before, request, event);
+    request = endIfComplete(request, event.at);
+    return updateProxyWait(request, event);
   } catch (error) {
-    const reason = formatError(error);
-    throw new InvalidHistoryError(
-      `${before.id}: event ${request.seq} "${event.type}" is invalid (${reason})`,
-      {
-        cause: error,
-      },
-    );
+    const message = `${before.id}: event ${seq} "${event.type}" is invalid (${formatError(error)})`;
+    throw new InvalidHistoryError(message, { cause: error });
   }
 }
 
-function pauseIfWorse(
+/**
+ * Pauses the request if an event shows a new result that is worse than what was approved. If `payments` arrives without
+ * its backups, for example, the waiting clusters stay where they are until an operator resumes the request.
+ */
+function pauseOnUnapprovedResult(
   before: MigrationRequest,
   after: MigrationRequest,
   { type, at }: RequestEvent,
 ): MigrationRequest {
-  const mayPause = (type === 'ended' || type === 'cluster-checked') && after.migrations.some(isPending);
-  if (!mayPause || after.paused?.some(({ isUnapproved }) => isUnapproved)) return after;
-  const known = listUnapprovedResults(before).map(getResultKey);
-  // A pause would only keep an OBProxy out for longer.
-  const isWorse = listUnapprovedResults(after).some(
-    (result) => result.proxy === undefined && !known.includes(getResultKey(result)),
+  // Only the end of a migration and a check of a cluster show a result.
+  if (type !== 'ended' && type !== 'cluster-checked') return after;
+
+  // No pause is needed if no migration is waiting, or if the request is already paused for such a result.
+  if (!after.migrations.some(isPending)) return after;
+  if (after.paused?.some(({ isUnapproved }) => isUnapproved)) return after;
+
+  // A result about an OBProxy does not count, because a pause would only keep that OBProxy out for longer.
+  const knownKeys = listUnapprovedResults(before).map(getResultKey);
+  const hasNewResult = listUnapprovedResults(after).some(
+    (result) => result.proxy === undefined && !knownKeys.includes(getResultKey(result)),
   );
-  return isWorse ? addPause(after, { by: 'moveout', at, isUnapproved: true }) : after;
+  return hasNewResult ? addPause(after, { by: 'moveout', at, isUnapproved: true }) : after;
 }
 
 /** Begins the wait for OBProxies, or ends it once they have left or its migration is no longer due. */
@@ -112,35 +126,41 @@ function updateProxyWait(request: MigrationRequest, event: RequestEvent): Migrat
   if (event.type === 'proxy-move-out-requested') return beginProxyWait(request, event);
   if (request.proxyWait === undefined) return request;
 
+  // The migration is no longer due if it gets a new start time, or is no longer the next one, as during a pause.
   const isDue = event.type !== 'scheduled' && selectNextMigration(request) === request.proxyWait.migration;
   if (isDue && event.type !== 'proxies-left') return request;
+
   // The wait was planned, so it does not count as a late start of the migrations that follow.
   return { ...request, proxyWait: undefined, since: event.at };
 }
 
+/** Records that Moveout has asked a user to move OBProxies out, and that a group of migrations now waits for that. */
 function beginProxyWait(
   request: MigrationRequest,
   { migration, migrations, proxies, at, until }: Extract<RequestEvent, { type: 'proxy-move-out-requested' }>,
 ): MigrationRequest {
-  // Earlier checks and confirmations say nothing about the move-out that is now asked for.
+  // What was checked or confirmed about these OBProxies earlier says nothing about this move-out, so it is forgotten.
   const otherChecks = Object.entries(request.proxyChecks).filter(([name]) => !proxies.includes(name));
+  const otherClosedFollowUps = request.closedFollowUps.filter(
+    ({ proxy }) => proxy === undefined || !proxies.includes(proxy),
+  );
+
   return {
     ...request,
     since: at,
     proxyWait: { migration, proxies, since: at, until },
     currentGroup: migrations,
-    requestedProxies: [...new Set([...request.requestedProxies, ...proxies])],
+    requestedProxies: uniq([...request.requestedProxies, ...proxies]),
     proxyChecks: Object.fromEntries(otherChecks),
-    closedFollowUps: request.closedFollowUps.filter(
-      ({ proxy }) => proxy === undefined || !proxies.includes(proxy),
-    ),
+    closedFollowUps: otherClosedFollowUps,
   };
 }
 
+/** Ends the request once all of its migrations have ended. If it is closed, those that have not started end first. */
 function endIfComplete(request: MigrationRequest, at: string): MigrationRequest {
   const migrations = request.closed === undefined ? request.migrations : request.migrations.map(endIfPending);
   const hasJustEnded = request.endedAt === undefined && !migrations.some(isUnfinished);
-  return { ...request, migrations, ...(hasJustEnded && { endedAt: at }) };
+  return hasJustEnded ? { ...request, migrations, endedAt: at } : { ...request, migrations };
 }
 
 /** Ends a pending migration of a closed request as `not-migrated`, so that no button can start it. */
@@ -148,6 +168,7 @@ function endIfPending(migration: Migration): Migration {
   return isPending(migration) ? { ...migration, outcome: 'not-migrated' } : migration;
 }
 
+/** Applies an event that concerns the request as a whole, such as an approval, a pause or the result of a check. */
 function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEvent): MigrationRequest {
   const { at, actor } = event;
   switch (event.type) {
@@ -171,34 +192,33 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
     case 'follow-ups-closed':
       return { ...request, closedFollowUps: [...request.closedFollowUps, ...event.followUps] };
     case 'upgraded':
+      // An earlier version wrote the events so far, so its pauses replace those that the current rules have derived.
       return {
         ...request,
         paused: event.pauses.length > 0 ? event.pauses : undefined,
         closedFollowUps: [...request.closedFollowUps, ...event.settledFollowUps],
       };
     case 'resumed':
-      return {
-        ...request,
-
-        paused: undefined,
-        since: at,
-        migrations: request.migrations.map(resetFailures),
-      };
+      // One Resume ends all pauses, and the next migration's start counts as late only from now.
+      return { ...request, paused: undefined, since: at, migrations: request.migrations.map(resetFailures) };
   }
 }
 
+/** Records the latest check of a cluster. */
 function applyCheck(
-  before: MigrationRequest,
+  request: MigrationRequest,
   { cluster, check, at }: Extract<RequestEvent, { type: 'cluster-checked' }>,
 ): MigrationRequest {
-  const last = before.checks[cluster];
-  const since = last !== undefined && last.ocps?.join() === check.ocps?.join() ? last.since : at;
-  return forgetFixedFollowUps({
-    ...before,
-    checks: { ...before.checks, [cluster]: { ...check, at, since } },
-  });
+  // `since` says how long the cluster has been where it is, so it stays while the checks find it in the same OCPs.
+  const previous = request.checks[cluster];
+  const isInSameOcps = previous !== undefined && previous.ocps?.join() === check.ocps?.join();
+  const since = isInSameOcps ? previous.since : at;
+
+  const checks = { ...request.checks, [cluster]: { ...check, at, since } };
+  return forgetFixedFollowUps({ ...request, checks });
 }
 
+/** Records the latest check of an OBProxy. */
 function applyProxyCheck(
   request: MigrationRequest,
   { proxy, check }: Extract<RequestEvent, { type: 'proxy-checked' }>,
@@ -209,7 +229,10 @@ function applyProxyCheck(
   return forgetFixedFollowUps({ ...request, proxyChecks: { ...request.proxyChecks, [proxy]: current } });
 }
 
-/** A user closes what they see. If that is fixed and later recurs, it is news. */
+/**
+ * Forgets that a user closed a follow-up once its cause is gone, so that it opens again if the cause returns. Someone
+ * who accepts that `payments` is unmanaged today has not accepted that it becomes unmanaged again after its takeover.
+ */
 function forgetFixedFollowUps(request: MigrationRequest): MigrationRequest {
   const remaining = deriveFollowUps(request);
   return {
@@ -218,38 +241,50 @@ function forgetFixedFollowUps(request: MigrationRequest): MigrationRequest {
   };
 }
 
-/** A migration that recovered during a pause gets two new hours if it fails again after Resume. */
+/**
+ * Forgets the failures to start of a migration that is no longer blocked. If it recovered during a pause and fails again
+ * after Resume, it thus gets two new hours before it ends as not migrated.
+ */
 function resetFailures(migration: Migration): Migration {
   if (migration.stallReason !== undefined || migration.history.firstFailureAt === undefined) return migration;
   return { ...migration, history: { ...migration.history, firstFailureAt: undefined } };
 }
 
+/** Applies an event to the migration that it names, and then to what that means for the other migrations. */
 function applyMigrationEvent(request: MigrationRequest, event: StoredMigrationEvent): MigrationRequest {
-  const before = getMigration(request, event.migration);
+  const { migration: index, at } = event;
+
+  // The specs follow the order of the clusters, which changes if a primary and its standby switch roles.
+  const before = getMigration(request, index);
   const state = foldMigration(before, event);
   const clusterSpecs = state.clusters.map((key) => getClusterSpec(before, key));
   const history = { ...before.history, ...foldHistory(before, state, event, request.seq) };
   const after: Migration = { ...state, clusterSpecs, history };
-  const migrations = request.migrations.with(event.migration, after);
-  const hasCanarySucceeded = isCanaryPending(request) && hasSucceeded(after) && migrations.some(isPending);
-  // The pause after the canary is attributed to the requester, who asked for it.
-  const canaryPausedBy = hasCanarySucceeded ? request.spec.requester : undefined;
-  const pausedBy = shouldPauseRequest(before, after) ? 'moveout' : canaryPausedBy;
-  const since = releasesNextMigration(event, before) ? event.at : request.since;
+
+  const migrations = request.migrations.with(index, after);
+  const since = resetsEarliestStart(event, before) ? at : request.since;
   const updated = { ...request, migrations, since };
-  if (pausedBy === undefined) return updated;
-  return addPause(updated, { by: pausedBy, at: event.at, migration: event.migration });
+
+  // After a rollback or a hand-off, the other migrations wait for an operator.
+  if (shouldPauseRequest(before, after)) return addPause(updated, { by: 'moveout', at, migration: index });
+
+  // They also wait after the canary. That pause is attributed to the requester, who asked for it.
+  const hasCanarySucceeded = isCanaryPending(request) && hasSucceeded(after);
+  if (hasCanarySucceeded && migrations.some(isPending)) {
+    return addPause(updated, { by: request.spec.requester, at, migration: index });
+  }
+  return updated;
 }
 
 function addPause(request: MigrationRequest, cause: PauseCause): MigrationRequest {
   return { ...request, paused: [...(request.paused ?? []), cause] };
 }
 
-/** Whether an event resets the next migration's earliest start. The end of one that never started does not. */
-function releasesNextMigration({ type }: MigrationEvent, before: Migration): boolean {
-  return (
-    type === 'operation-rejected' ||
-    type === 'recovery-chosen' ||
-    (type === 'ended' && mayHaveLeftSource(before))
-  );
+/**
+ * Whether an event ends something that the next migration had to wait for, so that its start counts as late only from
+ * now. The end of a migration that never started does not, because that one held nothing up.
+ */
+function resetsEarliestStart({ type }: MigrationEvent, before: Migration): boolean {
+  if (type === 'ended') return mayHaveLeftSource(before);
+  return type === 'operation-rejected' || type === 'recovery-chosen';
 }

@@ -24,6 +24,7 @@ export interface MigrationRequest extends FollowUpState {
   /** The number of events applied so far. */
   readonly seq: number;
   readonly requestedAt: string;
+  /** Whether the approvers have had their one reminder. */
   readonly isReminded: boolean;
   readonly approvals: readonly Readonly<{ user: string; at: string }>[];
   /** Every decision of a user, the oldest first. */
@@ -36,6 +37,7 @@ export interface MigrationRequest extends FollowUpState {
    * The earliest start of the next migration, such as the last approval or the end of the previous migration.
    */
   readonly since: string;
+  /** Set while Moveout waits for a user to move OBProxies out. */
   readonly proxyWait?: ProxyWait | undefined;
   /** The indexes of the migrations of the latest such wait, even after it has ended. */
   readonly currentGroup?: readonly number[];
@@ -44,6 +46,8 @@ export interface MigrationRequest extends FollowUpState {
 /**
  * Whether Moveout paused the request after downtime. The data may then come from an old backup, and the
  * clusters may have moved or the request may have been canceled since.
+ *
+ * Such a pause is recognized by exclusion: each of Moveout's other pauses names a migration or carries a flag.
  */
 export function isPausedAfterDowntime({ paused = [] }: Pick<MigrationRequest, 'paused'>): boolean {
   return paused.some(
@@ -81,25 +85,33 @@ export function isSettled(request: MigrationRequest): boolean {
 }
 
 /**
- * Finds the index of the migration that the recovery actions apply to. Several are in progress only if someone has
- * moved a cluster in a console. A stalled one then comes first, then an unmanaged one, then one that is managed twice,
- * and then the one that Moveout has started.
+ * Finds the index of the migration that the recovery actions apply to; `undefined` if none is in progress.
+ *
+ * Several are in progress only if someone has moved a cluster in a console. The most urgent one is then chosen.
  */
 export function findActiveMigrationIndex({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
-  const rank = (migration: Migration) =>
-    8 * Number(migration.stallReason === undefined) +
-    4 * Number(!hasUnmanagedCluster(migration)) +
-    2 * Number(migration.stallReason !== 'managed-twice') +
-    Number(migration.history.startedAt === undefined);
-  const [active] = sortBy(migrations.filter(isInProgress), rank);
-  return active && migrations.indexOf(active);
+  // Each criterion decides only between migrations that are equal in those above it.
+  const [active] = sortBy(
+    migrations.filter(isInProgress),
+    putFirst(({ stallReason }) => stallReason !== undefined),
+    putFirst(hasUnmanagedCluster),
+    putFirst(({ stallReason }) => stallReason === 'managed-twice'),
+    putFirst(({ history }) => history.startedAt !== undefined),
+  );
+  return active === undefined ? undefined : migrations.indexOf(active);
+}
+
+/** Creates a rank for `sortBy` that puts the migrations for which the predicate holds before the others. */
+function putFirst(isUrgent: (migration: Migration) => boolean): (migration: Migration) => number {
+  return (migration) => (isUrgent(migration) ? 0 : 1);
 }
 
 /** Finds the migration at {@link findActiveMigrationIndex}. */
 export function findActiveMigration(request: Pick<MigrationRequest, 'migrations'>): Migration | undefined {
-  return request.migrations[findActiveMigrationIndex(request) ?? -1];
+  const index = findActiveMigrationIndex(request);
+  return index === undefined ? undefined : request.migrations[index];
 }
 
 interface ApprovalState {

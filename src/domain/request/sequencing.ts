@@ -17,6 +17,7 @@ interface MigrationSequence {
   readonly currentGroup?: readonly number[];
 }
 
+/** The index of a migration, or what the request waits for. `none` means that all of its migrations have ended. */
 type NextInSequence = number | 'approval' | 'operator' | 'resume' | 'none';
 
 /** Returns the index of the migration to work on now, or the reason why there is none. */
@@ -26,11 +27,12 @@ export function selectNextMigration({
   paused,
   currentGroup,
 }: MigrationSequence): NextInSequence {
-  const activeIndex = migrations.findIndex(isInProgress);
-  // A migration in progress comes first. If any of them is stalled, the others wait for it.
-  if (activeIndex >= 0) {
-    return migrations.filter(isInProgress).some(({ stallReason }) => stallReason) ? 'operator' : activeIndex;
-  }
+  // A migration in progress comes first, even during a pause. If one is stalled, all others wait for it.
+  const inProgress = migrations.filter(isInProgress);
+  if (inProgress.some(({ stallReason }) => stallReason !== undefined)) return 'operator';
+  if (inProgress.length > 0) return migrations.findIndex(isInProgress);
+
+  // Another migration starts only if one is left, and the request is approved and not paused.
   if (!migrations.some(isUnfinished)) return 'none';
   if (!isApproved) return 'approval';
   if (paused !== undefined) return 'resume';
@@ -41,7 +43,7 @@ export function selectNextMigration({
   );
   if (memberIndex >= 0) return memberIndex;
 
-  // A blocked migration does not delay the others.
+  // A blocked migration does not delay the others. If all are blocked, the request needs an operator.
   const readyIndex = migrations.findIndex(isReadyToStart);
   return readyIndex >= 0 ? readyIndex : 'operator';
 }

@@ -1,5 +1,6 @@
 /** Determines what users must enter before a takeover, both in the form and for recovery actions. */
 
+import { uniq } from 'es-toolkit';
 import { type DatabaseAccount, databaseAccountSchema } from '../failure/database-account.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { RequestSecrets } from './secrets.ts';
@@ -30,6 +31,7 @@ export interface TakeoverPrompts {
   readonly unlinked: readonly string[];
   /** The addresses of the hosts that the OCP must add. */
   readonly newHosts: readonly string[];
+  /** Whether the OCP looks like a new installation, because it lists at most one cluster. */
   readonly isOcpEmpty: boolean;
   readonly passwords: readonly PasswordPrompt[];
   /** What was chosen for an earlier attempt. */
@@ -72,7 +74,7 @@ export function coversPassword(
 
 /** Lists the keys of the clusters for which any password is asked. */
 export function listPromptedClusters(prompts: readonly PasswordPrompt[]): string[] {
-  return [...new Set(prompts.flatMap(({ clusters }) => clusters))];
+  return uniq(prompts.flatMap(({ clusters }) => clusters));
 }
 
 /** Whether there is room to give each cluster its own inputs. */
@@ -89,21 +91,21 @@ export function splitPasswords(prompts: readonly PasswordPrompt[]): PasswordProm
   );
 }
 
-/**
- * Lists the password inputs of a recovery action, all of them optional. No input replaces stored passwords that
- * differ from each other.
- */
+/** Lists the password inputs of a recovery action, all of them optional. */
 export function listRecoveryPasswords(clusters: readonly string[], stored: RequestSecrets): PasswordPrompt[] {
+  // Each cluster gets its own input for each account, if the modal has room for that.
   const shared = databaseAccountSchema.options.map((account) => ({ account, clusters, isRequired: false }));
   if (canSplitPasswords(shared)) return splitPasswords(shared);
 
+  // Otherwise, an account has at most one input, which must not replace different passwords with one.
   return shared.flatMap((prompt) => {
     const passwords = stored[prompt.account] ?? {};
-    const missing = clusters.filter((key) => passwords[key] === undefined);
-    if (missing.length > 0) return [{ ...prompt, clusters: missing }];
+    const clustersWithoutPassword = clusters.filter((key) => passwords[key] === undefined);
+    if (clustersWithoutPassword.length > 0) return [{ ...prompt, clusters: clustersWithoutPassword }];
 
-    // So many clusters get different passwords from the password command, which a retry runs again.
-    const areAllEqual = new Set(clusters.map((key) => passwords[key])).size === 1;
+    // If this many clusters have different passwords, those came from the password command. They need no input, because
+    // a retry runs that command again.
+    const areAllEqual = uniq(clusters.map((key) => passwords[key])).length === 1;
     return areAllEqual ? [prompt] : [];
   });
 }

@@ -1,5 +1,6 @@
 /** Validates the credential file's encryption key and the confirmation phrase. No result repeats the key. */
 
+/** The digits, letters and symbols that OCP allows in a key. A key must use at least three of the four classes. */
 const CHARACTER_CLASSES = [/[0-9]/, /[A-Z]/, /[a-z]/, /[~!@#%^&*_+=\\|(){}[\]:;,.?/-]/];
 
 /** Why an encryption key or a confirmation phrase is invalid. */
@@ -12,13 +13,18 @@ const LONG_DASH_PATTERN = /[\u2013\u2014]/;
 
 /** Validates a key exactly as it was typed. Returns `undefined` if the key is valid. */
 export function validateEncryptionKey(key: string): InputError | undefined {
+  // A long dash looks like the hyphen, which is allowed, so it has an error of its own.
   if (LONG_DASH_PATTERN.test(key)) return { code: 'long-dash' };
-  if ([...key].some((character) => !CHARACTER_CLASSES.some((pattern) => pattern.test(character)))) {
-    return { code: 'invalid-character' };
-  }
+
+  const isAllowed = (character: string) => CHARACTER_CLASSES.some((pattern) => pattern.test(character));
+  if (![...key].every(isAllowed)) return { code: 'invalid-character' };
+
   // OCP accepts 8 characters, but such a key is too easy to guess.
   if (key.length < 12 || key.length > 32) return { code: 'wrong-length', length: key.length };
-  if (CHARACTER_CLASSES.filter((pattern) => pattern.test(key)).length < 3) return { code: 'too-few-classes' };
+
+  const usedClasses = CHARACTER_CLASSES.filter((pattern) => pattern.test(key));
+  if (usedClasses.length < 3) return { code: 'too-few-classes' };
+
   // If an ampersand was HTML-escaped in transit, the key that the user saved would not open the file.
   return /&(amp|lt|gt);/.test(key) ? { code: 'html-entity' } : undefined;
 }
