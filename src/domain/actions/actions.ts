@@ -1,12 +1,12 @@
 /** The table of actions: who may take each one, when a request offers it, and what it stores. */
 
-import type { MigrationEvent } from '../events/events.ts';
 import {
   ACTION_KINDS,
   type ActionKind,
   type ClusterLocations,
   type EventBody,
   type RecoveryAction,
+  type RecoveryChosenEvent,
 } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
@@ -45,6 +45,7 @@ interface ActionContext {
   /** The migration that has left the source, if there is one. */
   readonly active: Migration | undefined;
   readonly recoveryActions: readonly RecoveryAction[];
+  /** Whether a migration has yet to start. */
   readonly hasPending: boolean;
 }
 
@@ -52,8 +53,9 @@ interface ActionContext {
 interface ActionSubmission {
   /** What the user typed, or an empty string. */
   readonly reason: string;
-  /** Those that the user has selected, and that are still open. */
+  /** The follow-ups that the user has selected, and that are still open. */
   readonly followUps: FollowUpRef[];
+  /** Whether Continue Without Backups also applies to the rest of the request. */
   readonly coversRest?: boolean | undefined;
   /** The silent or inconclusive OCPs that the confirmation named. */
   readonly waivedOcps: readonly string[];
@@ -61,6 +63,7 @@ interface ActionSubmission {
   readonly observations: ReadonlyMap<number, CurrentLocations>;
 }
 
+/** One row of {@link ACTIONS}. */
 interface ActionRule {
   /** An approver cannot be the requester. An operator is anyone who may request or approve. */
   readonly role: 'approver' | 'operator';
@@ -75,6 +78,7 @@ interface ActionRule {
 const isAwaitingApproval = ({ request }: ActionContext) =>
   !request.isApproved && request.closed === undefined;
 
+/** The rule of each action. `decideAction` applies it to a click. */
 export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   approve: { role: 'approver', isAvailable: isAwaitingApproval, toEvents: () => [{ type: 'approved' }] },
   reject: {
@@ -110,6 +114,7 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
     role: 'operator',
     isAvailable: ({ request, active, hasPending }) =>
       request.isApproved && hasPending && request.paused !== undefined && active === undefined,
+    // Resume needs a confirmation if it would start a migration, or if the data may come from an old backup.
     isHarmless: (request) => !isPausedAfterDowntime(request) && !request.migrations.some(isReadyToStart),
     toEvents: () => [{ type: 'resumed' }],
   },
@@ -146,6 +151,7 @@ export function getAvailableActions(
   request: MigrationRequest,
   locations?: ClusterLocations,
 ): readonly ActionKind[] {
+  // Several rules ask the same questions, so those are answered once.
   const active = findActiveMigration(request);
   const context = {
     request,
@@ -162,11 +168,18 @@ export function needsOcpCheck(request: MigrationRequest, kind: ActionKind): bool
   return observed.some((index) => findCompetingOcp(getMigration(request, index), kind) !== undefined);
 }
 
+/** Lists the index of the migration that the recovery actions apply to, or nothing if none is in progress. */
 function listActiveIndex(request: MigrationRequest): number[] {
   const index = findActiveMigrationIndex(request);
   return index === undefined ? [] : [index];
 }
 
+/**
+ * Creates the rule of a recovery action. Any operator may take it when `listRecoveryActions` offers it. Each migration
+ * that it applies to is observed first, and gets a `recovery-chosen` event.
+ *
+ * @param listIndexes Lists those migrations. By default, that is the active one.
+ */
 function defineRecovery(
   action: RecoveryAction,
   listIndexes: (request: MigrationRequest) => readonly number[] = listActiveIndex,
@@ -183,34 +196,45 @@ function defineRecovery(
   };
 }
 
-/** These actions move no cluster, so they ask no OCP, and an earlier decision to go on without one still holds. */
+/** Creates the rule of a recovery action for missing backups. It moves no cluster, so no OCP is observed for it. */
 function defineBackupRecovery(action: RecoveryAction): ActionRule {
   return {
     ...defineRecovery(action),
     listObserved: () => [],
-    toEvents: (request, { coversRest }) =>
-      listActiveIndex(request).map((index) => {
-        const migration = getMigration(request, index);
-        const event = toRecoveryEvent(migration, action, migration.waivedOcps ?? []);
-        return { migration: index, ...event, ...(coversRest && { coversRest }) };
-      }),
+    toEvents: (request, { coversRest }) => {
+      const index = findActiveMigrationIndex(request);
+      if (index === undefined) return [];
+
+      // Each decision replaces the waived OCPs. This one asks nothing about them, so it repeats the earlier waiver.
+      const migration = getMigration(request, index);
+      const event = { migration: index, ...toRecoveryEvent(migration, action, migration.waivedOcps ?? []) };
+      return [coversRest ? { ...event, coversRest } : event];
+    },
   };
 }
 
+/**
+ * Builds the event that records an operator's choice for one migration.
+ *
+ * @param waivedOcps The names of the OCPs that the operator goes on without.
+ * @param observation Where the clusters are now. Without it, the recorded locations and order stay.
+ */
 function toRecoveryEvent(
   migration: Migration,
   action: RecoveryAction,
   waivedOcps: readonly string[],
   observation?: CurrentLocations,
-): MigrationEvent {
-  const { locations = {}, clusters = migration.clusters, isOperationOcpUnreachable } = observation ?? {};
-  return {
-    type: 'recovery-chosen',
-    action,
-    locations,
-    clusters: [...clusters],
-    ...(action === 'skip' && { skip: listSkippableSubtasks(migration).map(({ id }) => id) }),
-    ...(waivedOcps.length > 0 && { waivedOcps }),
-    ...(isOperationOcpUnreachable && choosesDestination(action) && { isOcpAbandoned: true }),
-  };
+): RecoveryChosenEvent {
+  const locations = observation?.locations ?? {};
+  const clusters = [...(observation?.clusters ?? migration.clusters)];
+  let event: RecoveryChosenEvent = { type: 'recovery-chosen', action, locations, clusters };
+
+  if (action === 'skip') event = { ...event, skip: listSkippableSubtasks(migration).map(({ id }) => id) };
+  if (waivedOcps.length > 0) event = { ...event, waivedOcps };
+
+  // Choosing a destination goes on without the unreachable OCP of the open operation. A mere retry still waits for it.
+  if (observation?.isOperationOcpUnreachable && choosesDestination(action)) {
+    event = { ...event, isOcpAbandoned: true };
+  }
+  return event;
 }

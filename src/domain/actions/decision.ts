@@ -9,7 +9,7 @@ import { isPending } from '../migration/migration.ts';
 import { findActiveMigrationIndex, hasApproved, type MigrationRequest } from '../request/request.ts';
 import type { CurrentLocations } from './actions.ts';
 import { ACTIONS, getAvailableActions } from './actions.ts';
-import { type Actor, checkPermission } from './permissions.ts';
+import { type Actor, checkPermission, type PermissionDenial } from './permissions.ts';
 
 /** An action that a user submitted, with what they had been shown at the time. */
 export interface ActionInput {
@@ -27,8 +27,9 @@ export interface ActionInput {
   readonly unreachableOcps?: readonly string[] | undefined;
 }
 
+/** Why an action was not taken. */
 export type Denial =
-  | NonNullable<ReturnType<typeof checkPermission>>
+  | PermissionDenial
   | 'stale-card'
   | 'reason-missing'
   | 'observation-unconfirmed'
@@ -36,24 +37,33 @@ export type Denial =
   | 'requester-unknown'
   | 'action-unavailable';
 
+/** The events to store for an action, which may be none if it has been taken already, or why it is denied. */
 export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly denial: Denial };
 
 /**
- * Creates the token that a button carries. It encodes which migrations are stalled or pending, which one the buttons
- * act on, and the latest failure. A click is denied if the token has changed since.
+ * Creates the token that a button carries, which stands for the state that the user saw. A click is denied if the token
+ * has changed since. Posted buttons keep their tokens across upgrades, so the format must not change.
+ *
+ * @returns The index of the active migration if there is one, a letter for each migration, and the sequence number of
+ * the latest failure. In `1-hw17`, the first migration has ended, the second stalled at event 17, and the third waits.
  */
 export function createVersionToken({ migrations }: MigrationRequest, kind: ActionKind): string {
   // Approvers may decide at the same time without invalidating each other's cards, and follow-ups are closed by name.
   if (ACTIONS[kind].role === 'approver' || kind === 'close-follow-ups') return '';
-  // Each migration gets one character, because Slack allows only 150.
-  const states = migrations.map((migration) => {
+
+  const activeIndex = findActiveMigrationIndex({ migrations }) ?? '';
+
+  // Each migration gets one character, because Slack allows only 150: `h` for halted, `w` for waiting, or else `-`.
+  const letters = migrations.map((migration) => {
     if (migration.stallReason !== undefined) return 'h';
     return isPending(migration) ? 'w' : '-';
   });
-  const failureSeqs = migrations.flatMap(({ stallReason, history }) =>
-    stallReason === undefined ? [] : (history.stall?.seq ?? []),
-  );
-  return [findActiveMigrationIndex({ migrations }), ...states, Math.max(0, ...failureSeqs)].join('');
+
+  // If a task fails again after a retry, only this number tells the new stall from the one that the user saw.
+  const stalled = migrations.filter(({ stallReason }) => stallReason !== undefined);
+  const latestFailureSeq = Math.max(0, ...stalled.map(({ history }) => history.stall?.seq ?? 0));
+
+  return `${activeIndex}${letters.join('')}${latestFailureSeq}`;
 }
 
 /**
@@ -67,34 +77,61 @@ export function decideAction(
   actor: Actor,
   observations: ReadonlyMap<number, CurrentLocations>,
 ): ActionDecision {
-  const { kind, versionToken, reason = '', spec = request.spec, unreachableOcps: waivedOcps = [] } = action;
-  const { locations, unreachableOcps = [] } = observations.get(findActiveMigrationIndex(request) ?? -1) ?? {};
-  const deny = (denial: Denial) => ({ denial });
+  const { kind, coversRest } = action;
   const permissionDenial = checkPermission(request.spec.requester, kind, actor);
-  if (permissionDenial !== undefined) return deny(permissionDenial);
-  const hasUnacknowledgedOcp = unreachableOcps.some((ocp) => !waivedOcps.includes(ocp));
-  const hasSpecChanged = JSON.stringify(spec) !== JSON.stringify(request.spec);
-  if (hasUnacknowledgedOcp || hasSpecChanged || versionToken !== createVersionToken(request, kind)) {
-    return deny('stale-card');
-  }
-  if ([...observations.values()].some(({ isUnconfirmed }) => isUnconfirmed)) {
-    return deny('observation-unconfirmed');
-  }
-  // Slack may deliver a click twice.
-  if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
-  if (!getAvailableActions(request, locations).includes(kind)) return deny('action-unavailable');
-  const open = listFollowUps(request);
-  const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(open, followUp));
-  if (kind === 'close-follow-ups' && followUps.length === 0) return deny('action-unavailable');
-  const isReasonRequired = kind === 'reject' || followUps.some((followUp) => needsReason(followUp, spec));
-  if (isReasonRequired && reason.trim() === '') return deny('reason-missing');
+  if (permissionDenial !== undefined) return { denial: permissionDenial };
 
-  const events = ACTIONS[kind].toEvents(request, {
-    reason: reason.trim(),
-    followUps,
-    coversRest: action.coversRest,
-    waivedOcps,
-    observations,
-  });
+  // The user must have decided about the situation as it is now.
+  const activeIndex = findActiveMigrationIndex(request);
+  const activeObservation = activeIndex === undefined ? undefined : observations.get(activeIndex);
+  if (hasChangedSinceShown(request, action, activeObservation)) return { denial: 'stale-card' };
+
+  // An unexpected observation may come from a stale cluster list, so no action builds on it until it has lasted.
+  if ([...observations.values()].some(({ isUnconfirmed }) => isUnconfirmed)) {
+    return { denial: 'observation-unconfirmed' };
+  }
+
+  // Slack may deliver a click twice. The second approval is no error, but must not count.
+  if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
+
+  const availableActions = getAvailableActions(request, activeObservation?.locations);
+  if (!availableActions.includes(kind)) return { denial: 'action-unavailable' };
+
+  // Only those of the selected follow-ups that are still open can be closed.
+  const openFollowUps = listFollowUps(request);
+  const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(openFollowUps, followUp));
+  if (kind === 'close-follow-ups' && followUps.length === 0) return { denial: 'action-unavailable' };
+
+  // A rejection needs a reason, and so does closing a follow-up against what Moveout observes.
+  const reason = action.reason?.trim() ?? '';
+  const isReasonRequired =
+    kind === 'reject' || followUps.some((followUp) => needsReason(followUp, request.spec));
+  if (isReasonRequired && reason === '') return { denial: 'reason-missing' };
+
+  // By confirming, the user has agreed to go on without the OCPs that the confirmation named.
+  const waivedOcps = action.unreachableOcps ?? [];
+  const events = ACTIONS[kind].toEvents(request, { reason, followUps, coversRest, waivedOcps, observations });
+
+  // Each event names its action, which makes it an entry of the decision log.
   return { events: events.map((event) => ({ action: kind, ...event })) };
+}
+
+/**
+ * Whether the situation differs from what the card or the confirmation showed the user.
+ *
+ * @param observation A fresh observation of the active migration, if the action needs one.
+ */
+function hasChangedSinceShown(
+  request: MigrationRequest,
+  action: ActionInput,
+  observation: CurrentLocations | undefined,
+): boolean {
+  // The user has not agreed to go on without an OCP that the confirmation did not name.
+  const unreachableOcps = observation?.unreachableOcps ?? [];
+  if (unreachableOcps.some((ocpName) => !action.unreachableOcps?.includes(ocpName))) return true;
+
+  // An approval is checked against the spec that the user read, because its token is always empty.
+  if (action.spec !== undefined && JSON.stringify(action.spec) !== JSON.stringify(request.spec)) return true;
+
+  return action.versionToken !== createVersionToken(request, action.kind);
 }

@@ -1,5 +1,6 @@
 /** The rules for who may do what. `slack/client/user-directory.ts` fetches the facts from Slack. */
 
+import { partition } from 'es-toolkit';
 import type { ActionKind } from '../events/events.ts';
 import { ACTIONS } from './actions.ts';
 
@@ -18,8 +19,13 @@ export interface Allowlist {
 /** Why Slack could not tell whether a user holds a role. Only `unknown` may resolve itself. */
 export type RoleLookupFailure = 'channel-inaccessible' | 'slack-app-misconfigured' | 'unknown';
 
+/** Why a user does not hold a role, or cannot be shown to. */
 export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | RoleLookupFailure;
 
+/** Why a user may not take an action. `own-request` means that a requester tried to approve or reject their own. */
+export type PermissionDenial = RoleDenial | 'own-request';
+
+/** Whether a denial only means that Slack could not tell, so that the user may hold the role after all. */
 export function isLookupFailure(denial: string | undefined): denial is RoleLookupFailure {
   return denial === 'channel-inaccessible' || denial === 'slack-app-misconfigured' || denial === 'unknown';
 }
@@ -54,26 +60,39 @@ export async function checkRoleMembership(
   allowlist: Allowlist | undefined,
   membership: Membership,
 ): Promise<RoleDenial | undefined> {
-  if (role !== 'member' && !(await membership.isInChannel())) return 'not-in-channel';
-  if (role === 'viewer') return undefined;
+  // A member needs only a full account in the workspace, and a viewer only to be in the channel, even as a guest.
+  if (role === 'member') return (await membership.isFullMember()) ? undefined : 'not-full-member';
+  if (role === 'viewer') return (await membership.isInChannel()) ? undefined : 'not-in-channel';
+
+  // Requesters and approvers need both.
+  if (!(await membership.isInChannel())) return 'not-in-channel';
   if (!(await membership.isFullMember())) return 'not-full-member';
-  if (role === 'member' || allowlist === undefined || allowlist.users.includes(userId)) return undefined;
+
+  // If there is an allowlist, it must also name the user or one of their groups.
+  if (allowlist === undefined || allowlist.users.includes(userId)) return undefined;
   const inGroups = await Promise.all(allowlist.groups.map((id) => membership.isInGroup(id)));
   return inGroups.includes(true) ? undefined : 'not-on-allowlist';
 }
 
 /** Returns why a user may not perform an action on a request, or `undefined` if they may. */
-export function checkPermission(requester: string, kind: ActionKind, actor: Actor) {
+export function checkPermission(
+  requester: string,
+  kind: ActionKind,
+  actor: Actor,
+): PermissionDenial | undefined {
   const { id, isAdmin, approverDenial, requesterDenial } = actor;
   const isOwn = id === requester;
   if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : approverDenial;
 
   // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
   if (isOwn || isAdmin || approverDenial === undefined || requesterDenial === undefined) return undefined;
+
+  // If Slack could not tell whether the user is an approver, they may be one, so that failure is the reason to give.
   return isLookupFailure(approverDenial) ? approverDenial : requesterDenial;
 }
 
 /** Separates the Slack IDs of users from those of user groups. */
 export function splitUsersAndGroups(ids: readonly string[]): Allowlist {
-  return { users: ids.filter((id) => !id.startsWith('S')), groups: ids.filter((id) => id.startsWith('S')) };
+  const [groups, users] = partition(ids, (id) => id.startsWith('S'));
+  return { users, groups };
 }

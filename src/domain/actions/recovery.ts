@@ -1,13 +1,8 @@
 /** What an operator can do with a migration that is stalled or blocked. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
-import type {
-  ActionKind,
-  ClusterLocation,
-  ClusterLocations,
-  RecoveryAction,
-  StallReason,
-} from '../events/events.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { ActionKind, ClusterLocations, OcpRole, RecoveryAction, StallReason } from '../events/events.ts';
 import { type FailedSubtask, isCredentialFailure } from '../failure/failure.ts';
 import { isTakenOverByOther } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -19,7 +14,7 @@ import {
   type MigrationState,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
-import { findActiveMigration, type MigrationRequest } from '../request/request.ts';
+import { findActiveMigration, getMigration, type MigrationRequest } from '../request/request.ts';
 
 /** The actions that replace Retry where repeating the step has a risk that the operator must accept. */
 const RETRY_BY_STALL: Partial<Record<StallReason, RecoveryAction>> = {
@@ -36,61 +31,76 @@ export function listRecoveryActions(
   migration: MigrationState,
   locations: ClusterLocations = {},
 ): readonly RecoveryAction[] {
-  const { operation, stallReason, destination, clusters, knownLocations } = migration;
+  const { stallReason, clusters, knownLocations } = migration;
+  if (stallReason === undefined) return [];
+
+  // The target has the clusters by now, so only their backups are left to decide about.
   if (stallReason === 'backups-failed') return ['retry-backups', 'skip-backups'];
+
   const observed = Object.entries(locations).filter(([, location]) => location !== 'unknown');
   const currentLocations = { ...knownLocations, ...Object.fromEntries(observed) };
-  const hasClusterLocated = (location: ClusterLocation) =>
-    clusters.some((cluster) => currentLocations[cluster] === location);
-  // Once all clusters have returned to the source, the migration ends as rolled back.
-  const hasReturned =
-    operation.kind === 'none' &&
-    clusters.some((cluster) => knownLocations[cluster] !== 'source') &&
-    clusters.every((cluster) => currentLocations[cluster] === 'source');
-  if (
-    hasReturned ||
-    stallReason === undefined ||
-    stallReason === 'managed-twice' ||
-    hasClusterLocated('both') ||
-    hasClusterLocated('other')
-  ) {
-    return [];
-  }
-  const isMovingOut = operation.intent?.kind === 'move-out';
-  const isSuperseded = operation.kind !== 'none' && isTakenOverByOther(operation.intent, currentLocations);
+
+  // A cluster in both OCPs must be fixed in a console. So must one in a third OCP, which a takeover would compete with.
+  const isInBothOrThirdOcp = clusters.some(
+    (key) => currentLocations[key] === 'both' || currentLocations[key] === 'other',
+  );
+  if (stallReason === 'managed-twice' || isInBothOrThirdOcp) return [];
+
+  // Once all clusters have returned to the source, the migration ends as rolled back by itself.
+  const hadLeft = clusters.some((key) => knownLocations[key] !== 'source');
+  const areAllInSource = clusters.every((key) => currentLocations[key] === 'source');
+  if (migration.operation.kind === 'none' && hadLeft && areAllInSource) return [];
+
   const actions: RecoveryAction[] = [];
-  // A successful operation is repeated only if it was a takeover, and its OCP does not have the cluster after all.
-  const isDone =
-    operation.kind === 'succeeded' &&
-    (isMovingOut || currentLocations[operation.intent.cluster] === operation.intent.ocp);
-  if (!isSuperseded && !isDone) actions.push(RETRY_BY_STALL[stallReason] ?? 'retry');
-  // If a cluster may have reached the target, a rollback would leave it managed by both OCPs.
-  if (
-    destination !== 'source' &&
-    mayHaveLeftSource(migration) &&
-    !hasClusterLocated('target') &&
-    operation.kind !== 'succeeded'
-  ) {
-    actions.push('roll-back');
-  }
-  // An operator may also go on to the takeover without a source that became unreachable during the move-out.
-  if (
-    (destination === 'source' && operation.kind !== 'succeeded') ||
-    (isMovingOut && stallReason === 'unreachable' && destination === 'target')
-  ) {
-    actions.push('roll-forward');
-  }
+  if (canRepeatStep(migration, currentLocations)) actions.push(RETRY_BY_STALL[stallReason] ?? 'retry');
+  if (canRollBack(migration, currentLocations)) actions.push('roll-back');
+  if (canRollForward(migration)) actions.push('roll-forward');
   return actions;
+}
+
+/** Whether the step on which a migration has stalled may be tried again. */
+function canRepeatStep({ operation }: MigrationState, locations: ClusterLocations): boolean {
+  if (operation.kind === 'none') return true;
+
+  // Repeating a takeover would give a second manager to a cluster that another OCP already has.
+  const { intent } = operation;
+  if (isTakenOverByOther(intent, locations)) return false;
+  if (operation.kind !== 'succeeded') return true;
+
+  // A successful operation is repeated only if it was a takeover, and its OCP does not have the cluster after all.
+  return intent.kind === 'takeover' && locations[intent.cluster] !== intent.ocp;
+}
+
+/** Whether a stalled migration may return its clusters to the source. */
+function canRollBack(migration: MigrationState, locations: ClusterLocations): boolean {
+  const { destination, clusters, operation } = migration;
+
+  // There is nothing to roll back during a rollback, or before a cluster has left.
+  if (destination === 'source' || !mayHaveLeftSource(migration)) return false;
+
+  // A task that has succeeded cannot be rolled back, and its result must be confirmed first.
+  if (operation.kind === 'succeeded') return false;
+
+  // If a cluster has reached the target, a rollback would leave it managed by both OCPs.
+  return !clusters.some((key) => locations[key] === 'target');
+}
+
+/** Whether an operator may send the clusters of a stalled migration on to their approved destination. */
+function canRollForward({ destination, operation, stallReason }: MigrationState): boolean {
+  // A stalled rollback can be given up, unless one of its tasks has succeeded and awaits its confirmation.
+  if (destination === 'source') return operation.kind !== 'succeeded';
+
+  // An operator may also go on to the takeover without a source that became unreachable during the move-out.
+  return destination === 'target' && operation.intent?.kind === 'move-out' && stallReason === 'unreachable';
 }
 
 /** Whether OCP prohibits rolling back the failed move-out. A takeover can be aborted instead. */
 export function isMoveOutIrreversible(migration?: Migration): boolean {
-  const isRollbackProhibited = migration?.history.stall?.task?.prohibitRollback === true;
-  return (
-    isRollbackProhibited &&
-    migration.operation.kind === 'task' &&
-    migration.operation.intent.kind === 'move-out'
-  );
+  if (migration === undefined) return false;
+
+  const { operation, history } = migration;
+  const hasMoveOutTask = operation.kind === 'task' && operation.intent.kind === 'move-out';
+  return hasMoveOutTask && history.stall?.task?.prohibitRollback === true;
 }
 
 /** Lists the indexes of the migrations that could not start. The others continue without them. */
@@ -100,45 +110,58 @@ export function listBlockedIndexes({ migrations }: Pick<MigrationRequest, 'migra
   );
 }
 
-/**
- * Lists the failed subtasks that OCP allows to be skipped. Empty unless the migration stalled on a task that it
- * still wants to finish: any other task is rolled back or aborted.
- */
+/** Lists the failed subtasks that OCP allows to be skipped. It is empty unless the migration has stalled on a task. */
 export function listSkippableSubtasks(migration: Migration): readonly FailedSubtask[] {
   const { stallReason, history, operation, destination } = migration;
-  const isWanted = operation.kind !== 'none' && leadsToDestination(destination, operation.intent);
-  const subtasks = stallReason === 'task-failed' && isWanted ? (history.stall?.task?.subtasks ?? []) : [];
-  return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
+  if (stallReason !== 'task-failed' || operation.kind === 'none') return [];
+
+  // Skipping helps a task to finish. One that leads away from the destination is rolled back or aborted instead.
+  if (!leadsToDestination(destination, operation.intent)) return [];
+
+  const failedSubtasks = history.stall?.task?.subtasks ?? [];
+  return failedSubtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
+}
+
+/** A takeover that a recovery action leads to: the OCP that would perform it, and the clusters that it would get. */
+export interface UpcomingTakeover {
+  readonly role: OcpRole;
+  readonly clusterSpecs: readonly ClusterSpec[];
 }
 
 /**
  * Finds the takeover that an action leads to, if the user may have to enter credentials for it again.
  *
- * @returns The OCP's role and the clusters that it would take over; `undefined` if no input can be needed.
+ * @returns `undefined` if no input can be needed.
  */
-export function findTakeoverNeedingInput(kind: ActionKind, request: MigrationRequest) {
-  if (kind === 'retry-blocked') {
-    const blocked = listBlockedIndexes(request).flatMap((index) => request.migrations[index] ?? []);
-    const withBadCredentials = blocked.filter(({ history }) => isCredentialFailure(history.stall?.failure));
-    if (withBadCredentials.length === 0) return undefined;
-    return {
-      role: 'target' as const,
-      clusterSpecs: withBadCredentials.flatMap(({ clusterSpecs }) => clusterSpecs),
-    };
-  }
+export function findTakeoverNeedingInput(
+  kind: ActionKind,
+  request: MigrationRequest,
+): UpcomingTakeover | undefined {
+  if (kind === 'retry-blocked') return findTakeoverBlockedByCredentials(request);
+
+  // Any other action needs input only while a cluster of the active migration is unmanaged.
   const migration = findActiveMigration(request);
   if (migration === undefined || !Object.values(migration.knownLocations).includes('none')) return undefined;
-  // A failed task continues without passwords, and Take Over Anyway follows no rejection.
-  const startsTakeover =
-    choosesDestination(kind) ||
-    kind === 'resend' ||
-    (kind === 'retry' && migration.operation.kind !== 'task');
+
+  // The action must also send a new takeover. OCP retries a failed task without passwords. Take Over Anyway needs none
+  // either, because no password has been rejected.
+  const retriesWithNewCall = kind === 'retry' && migration.operation.kind !== 'task';
+  const startsTakeover = choosesDestination(kind) || kind === 'resend' || retriesWithNewCall;
   const destination = getRecoveryDestination(migration, kind);
   if (!startsTakeover || destination === 'none') return undefined;
-  return {
-    role: destination,
-    clusterSpecs: migration.clusterSpecs.filter(
-      (cluster) => migration.knownLocations[getClusterKey(cluster)] !== destination,
-    ),
-  };
+
+  // The input covers every cluster that has yet to arrive, even a primary that is still in the source.
+  const clusterSpecs = migration.clusterSpecs.filter(
+    (clusterSpec) => migration.knownLocations[getClusterKey(clusterSpec)] !== destination,
+  );
+  return { role: destination, clusterSpecs };
+}
+
+/** Finds the clusters of all migrations that could not start because the target lacks the right credentials. */
+function findTakeoverBlockedByCredentials(request: MigrationRequest): UpcomingTakeover | undefined {
+  const blocked = listBlockedIndexes(request).map((index) => getMigration(request, index));
+  const withBadCredentials = blocked.filter(({ history }) => isCredentialFailure(history.stall?.failure));
+  if (withBadCredentials.length === 0) return undefined;
+
+  return { role: 'target', clusterSpecs: withBadCredentials.flatMap(({ clusterSpecs }) => clusterSpecs) };
 }
