@@ -1,36 +1,52 @@
 import { sortBy } from '../../lib/sorting.ts';
 import type { CurrentLocations } from '../actions/actions.ts';
 import type { ActionKind } from '../events/events.ts';
-import { findCompetingOcp } from '../migration/migration.ts';
+import { findCompetingOcp, type Migration } from '../migration/migration.ts';
+import type { PresenceReport } from '../observation/sightings.ts';
 import { getResponsibleOcp } from './delays.ts';
 import type { MigrationMemory } from './memory.ts';
 import { observeMigration } from './observation.ts';
 import type { PlannerContext } from './plan.ts';
 
-/** Observes a migration before a user's action: where its clusters are, and which is currently the primary. */
+/**
+ * Observes a migration before a user's action, such as Roll Back: where its clusters are, in which order they now
+ * move, and which OCPs the user would have to continue without.
+ */
 export function observeForAction(
   context: PlannerContext,
   kind: ActionKind,
 ): { readonly current: CurrentLocations; readonly memory: MigrationMemory } {
   const { request, migration } = context;
-  const { operation, history } = migration;
   const { observation, memory } = observeMigration({ ...context, isForAction: true });
   const { locations, reports, inconclusiveOcps = [], isUnconfirmed = false } = observation;
-  // If no OCP lists them, only a `primary-first` rejection shows that the roles have changed.
-  // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.
-  const isStandby = (key: string) =>
-    reports.findLast((report) => report.key === key && report.presence.entry)?.presence.entry?.type ===
-      'STANDBY' ||
-    (key === migration.clusters.at(-1) && history.stall?.failure?.kind === 'primary-first');
-  const clusters = sortBy(migration.clusters, (key) => Number(!isStandby(key)));
+
+  // Standbys move out first, and the clusters may have switched roles since the approval.
+  const clusters = sortBy(migration.clusters, (key) => (isStandby(migration, reports, key) ? 0 : 1));
+
+  // If the action could leave a cluster with two managers, the user is told which OCPs cannot rule that out. The OCP
+  // that is to receive the cluster is not among them, because no one can continue without it.
   const competingRole = findCompetingOcp(migration, kind);
-  const receivingOcp = competingRole === 'source' ? request.spec.target : request.spec.source;
-  const unreachableOcps =
-    competingRole === undefined ? [] : inconclusiveOcps.filter((ocp) => ocp !== receivingOcp);
+  let unreachableOcps: string[] = [];
+  if (competingRole !== undefined) {
+    const receivingOcpName = competingRole === 'source' ? request.spec.target : request.spec.source;
+    unreachableOcps = inconclusiveOcps.filter((ocpName) => ocpName !== receivingOcpName);
+  }
   const isOperationOcpUnreachable =
-    operation.kind !== 'none' && unreachableOcps.includes(getResponsibleOcp(context));
+    migration.operation.kind !== 'none' && unreachableOcps.includes(getResponsibleOcp(context));
+
   return {
     current: { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable },
     memory,
   };
+}
+
+/** Whether a cluster is a standby now. A wrong guess only changes the order, as each takeover must pass its precheck. */
+function isStandby(migration: Migration, reports: readonly PresenceReport[], key: string): boolean {
+  const listing = reports.findLast((report) => report.key === key && report.presence.entry !== undefined);
+  if (listing?.presence.entry?.type === 'STANDBY') return true;
+
+  // While no OCP lists the clusters, a switch of roles shows only in a rejection: Moveout tried to take over what it
+  // believed to be the primary, and OCP replied that the primary must come first.
+  const isPresumedPrimary = key === migration.clusters.at(-1);
+  return isPresumedPrimary && migration.history.stall?.failure?.kind === 'primary-first';
 }

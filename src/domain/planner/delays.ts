@@ -18,16 +18,25 @@ export function hasDelayLasted(context: PlannerContext, since = context.memory.d
 }
 
 /**
- * Whether a wait has reached its limit. The time before a restart counts once this process has waited for a minute
- * itself and has nothing left to confirm, so that one bad read does not stall the migration.
+ * Whether a wait has reached its limit.
+ *
+ * @param waitedMs How long this process has waited.
  */
 export function isOverdue({ memory, timeouts }: PlannerContext, waitedMs: number, limitMs: number): boolean {
   const { waitBeforeRestartMs = 0, surprises = [] } = memory;
+
+  // The wait before a restart counts too, but only once this process has waited for a minute itself and has no
+  // observation left to confirm. Otherwise one bad read after the restart would stall the migration.
   const countsEarlierWait = waitedMs >= timeouts.debounceMs && surprises.length === 0;
-  return waitedMs + (countsEarlierWait ? waitBeforeRestartMs : 0) >= limitMs;
+  const totalMs = countsEarlierWait ? waitedMs + waitBeforeRestartMs : waitedMs;
+  return totalMs >= limitMs;
 }
 
-/** Notes a failure for the card, and tries again shortly. */
+/**
+ * Notes a failure for the card, and tries again shortly.
+ *
+ * @param since When the delay began, on the monotonic clock. A delay that is already running keeps its start.
+ */
 export function planRetry(
   { migration, memory, timeouts, monotonicMs }: PlannerContext,
   failure: Failure,
@@ -42,16 +51,21 @@ export function planRetry(
 /**
  * Handles a step that has failed for lack of a response: it is retried, and stalls if that goes on.
  *
- * @param since When the failures began, if events have been stored since.
+ * @param since When the failures began, on the monotonic clock. A backoff passes this, because each of its attempts
+ * stores events, which resets the delay in the memory.
  */
 export function planOutage(context: PlannerContext, cause: Failure, since?: number): Plan {
-  const { ocp = getResponsibleOcp(context), origin } = cause;
-  const failure = { ...getFailureDescription(cause), ocp, ...(origin && { origin }) };
-  // A single precheck can hang for longer than the limit. Counting from its failure would double the time to the stall.
-  const start = since ?? context.memory.delay?.since ?? context.snapshot.startedAt;
-  return hasDelayLasted(context, start) && context.migration.stallReason !== 'unreachable'
-    ? store({ type: 'stalled', reason: 'unreachable', failure })
-    : planRetry(context, failure, start);
+  const { migration, memory, snapshot } = context;
+  let failure: Failure = { ...getFailureDescription(cause), ocp: cause.ocp ?? getResponsibleOcp(context) };
+  if (cause.origin !== undefined) failure = { ...failure, origin: cause.origin };
+
+  // A new delay counts from the start of the reads, not from their failure. A single precheck can hang for longer than
+  // the limit, and counting from its end would double the time until the stall.
+  const delayedSince = since ?? memory.delay?.since ?? snapshot.startedAt;
+  if (hasDelayLasted(context, delayedSince) && migration.stallReason !== 'unreachable') {
+    return store({ type: 'stalled', reason: 'unreachable', failure });
+  }
+  return planRetry(context, failure, delayedSince);
 }
 
 /** Returns the name of the open operation's OCP, or else of the source. */
@@ -59,13 +73,18 @@ export function getResponsibleOcp({ request, migration: { operation } }: Planner
   return getOcpName(request.spec, operation.intent?.ocp ?? 'source');
 }
 
-/** Returns the backoff after one more write that was not sent. It doubles, because each attempt stores events. */
+/**
+ * Returns the backoff after one more write that was not sent. It doubles, because each attempt stores events.
+ *
+ * @param retryAfterMs The wait that OCP has asked for. It applies even if it is longer than the usual maximum.
+ */
 export function extendBackoff(
   { memory: { backoff }, monotonicMs }: PlannerContext,
   failure: Failure,
   retryAfterMs = 0,
 ): MigrationMemory['backoff'] {
-  const intervalMs = Math.max(retryAfterMs, Math.min(2 * (backoff?.intervalMs ?? 0), MAX_BACKOFF_MS));
+  const doubledMs = Math.min(2 * (backoff?.intervalMs ?? 0), MAX_BACKOFF_MS);
+  const intervalMs = Math.max(retryAfterMs, doubledMs);
   return { failure, since: backoff?.since ?? monotonicMs, intervalMs, until: monotonicMs + intervalMs };
 }
 

@@ -1,7 +1,8 @@
 /** Observes the hosts of clusters that have moved out, and plans their deletion. The table decides when. */
 
-import type { OcpListing } from '../cluster/cluster.ts';
-import { isOffline, runsCluster } from '../cluster/cluster.ts';
+import { type InventoryHost, isOffline, type OcpListing, runsCluster } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { MigrationEvent } from '../events/events.ts';
 import { omitUnreadableThirdOcps } from '../hosts/classification.ts';
 import type { HostObservation, RemainingHost } from '../hosts/deletion.ts';
 import { isBlockingHost, toDeletionRequests } from '../hosts/deletion.ts';
@@ -19,99 +20,139 @@ import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { sendOnce } from './plan.ts';
 import { toReadSource } from './reports.ts';
+import type { Write } from './write.ts';
 
-/** Returns the hosts that may still delay the migration, if a cluster is waiting for them, and the timer of that wait. */
+/**
+ * Finds out which of the hosts that were approved for deletion the source still has, and for how long they have
+ * delayed the migration.
+ *
+ * @returns No `hosts` unless a cluster has moved out and awaits this check. `hostWait` is the timer for the memory.
+ */
 export function observeHosts(
   context: PlannerContext,
   observation: DetailedObservation,
 ): { readonly hosts?: HostObservation; readonly hostWait?: Timer | undefined } {
   const { request, migration, snapshot, memory, timeouts, monotonicMs } = context;
-  const { source, target } = request.spec;
-  const clusters = listClustersForHostCheck(migration);
-  if (clusters.length === 0) return { hostWait: memory.hostWait };
-  const clusterSpecs = clusters.map((key) => getClusterSpec(migration, key));
+  const clusterKeys = listClustersForHostCheck(migration);
+  if (clusterKeys.length === 0) return { hostWait: memory.hostWait };
+
+  // If no host was approved for deletion, the source need not respond.
+  const clusterSpecs = clusterKeys.map((key) => getClusterSpec(migration, key));
   if (clusterSpecs.flatMap(listApprovedHosts).length === 0) return { hosts: { remaining: [] } };
 
-  const inventory = attempt(() => readInventory(context, observation));
-  const classify = (listings: readonly OcpListing[]) =>
-    clusterSpecs.flatMap((clusterSpec) =>
-      listRemainingHosts(migration, clusterSpec, 'value' in inventory ? inventory.value : undefined, {
-        cluster: { ...clusterSpec, ocp: source },
-        listings,
-      }),
-    );
-  // The other OCPs are read only if, going by the source alone, a host would be deleted.
-  const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
-  const others = context.ocpNames
-    .filter((ocp) => needsOtherOcps && ocp !== source)
-    .map((ocp) => toReadSource(context, ocp, false));
-  const remaining = classify(omitUnreadableThirdOcps(readListingsWithHosts(snapshot, others), target));
+  // If the source's host list is unknown, the approved hosts count as remaining, with an unknown status.
+  const result = attempt(() => readInventory(context, observation));
+  const inventory = 'value' in result ? result.value : undefined;
+  const failure = 'failure' in result ? { ...result.failure, ocp: request.spec.source } : undefined;
+  const remaining = readRemainingHosts(context, clusterSpecs, inventory);
 
-  const condition = JSON.stringify([clusters, migration.hostDeletion.requests.length]);
-  const hostWait = remaining.some(isBlockingHost)
-    ? trackCondition(condition, monotonicMs, memory.hostWait)
-    : undefined;
-  const waitedMs = hostWait === undefined ? 0 : snapshot.startedAt - hostWait.since;
+  // Time the wait. The number of deletion requests is part of the timer's condition, so each request restarts it.
+  let hostWait: Timer | undefined;
+  let waitedMs = 0;
+  if (remaining.some(isBlockingHost)) {
+    const condition = JSON.stringify([clusterKeys, migration.hostDeletion.requests.length]);
+    hostWait = trackCondition(condition, monotonicMs, memory.hostWait);
+    waitedMs = snapshot.startedAt - hostWait.since;
+  }
+
   const hosts = {
     remaining,
     isRepeatDue: waitedMs >= timeouts.hostDeletionRepeatMs,
     isOverdue: isOverdue(context, waitedMs, timeouts.hostDeletionMs),
-    failure: 'failure' in inventory ? { ...inventory.failure, ocp: source } : undefined,
+    failure,
   };
   return { hosts, hostWait };
+}
+
+/**
+ * Lists the approved hosts that the source still has, each with whether it may be deleted.
+ *
+ * @param inventory The source's hosts; `undefined` if they are unknown.
+ */
+function readRemainingHosts(
+  context: PlannerContext,
+  clusterSpecs: readonly ClusterSpec[],
+  inventory: readonly InventoryHost[] | undefined,
+): RemainingHost[] {
+  const { request, migration, snapshot, ocpNames } = context;
+  const { source, target } = request.spec;
+
+  function classifyHosts(listings: readonly OcpListing[]): RemainingHost[] {
+    return clusterSpecs.flatMap((clusterSpec) => {
+      const facts = { cluster: { ...clusterSpec, ocp: source }, listings };
+      return listRemainingHosts(migration, clusterSpec, inventory, facts);
+    });
+  }
+
+  // Another OCP may use one of the hosts. The others are read only if, going by the source alone, one would be deleted.
+  const needsOtherOcps = classifyHosts([]).some(({ disposition }) => disposition.kind === 'delete');
+  const otherOcps = ocpNames
+    .filter((ocpName) => needsOtherOcps && ocpName !== source)
+    .map((ocpName) => toReadSource(context, ocpName, { isRequired: false }));
+  const listings = readListingsWithHosts(snapshot, otherOcps);
+
+  // An unreadable target holds up the deletion, but an unreadable third OCP does not.
+  return classifyHosts(omitUnreadableThirdOcps(listings, target));
 }
 
 /** Plans the request to delete hosts from the source's inventory. */
 export function planHostDeletion(context: PlannerContext, hosts: readonly RemainingHost[]): Plan {
   const requests = toDeletionRequests(hosts);
-  return {
-    commands: sendOnce(
-      {
-        type: 'host-deletion-requested',
-        hosts: requests,
-        hasOnlyTheseHosts: isWholeInventory(context, hosts),
-      },
-      { kind: 'delete-hosts', ocp: context.request.spec.source, hosts },
-      { type: 'host-deletion-deferred', hosts: requests },
-    ),
+  const intent: MigrationEvent = {
+    type: 'host-deletion-requested',
+    hosts: requests,
+    hasOnlyTheseHosts: isWholeInventory(context, hosts) ? true : undefined,
   };
+  const write: Write = { kind: 'delete-hosts', ocp: context.request.spec.source, hosts };
+  return { commands: sendOnce(intent, write, { type: 'host-deletion-deferred', hosts: requests }) };
 }
 
-/** Whether the source has no hosts other than these, and those that other open requests will delete. */
-export function isWholeInventory(context: PlannerContext, hosts: readonly RemainingHost[]): true | undefined {
+/**
+ * Whether the source has no hosts other than these, and those that other open requests will delete. Only then is an
+ * empty host list believed after the deletion.
+ */
+export function isWholeInventory(context: PlannerContext, hosts: readonly RemainingHost[]): boolean {
   const inventory = read(context.snapshot, { kind: 'hosts', ocp: context.request.spec.source });
-  const others = listConcurrentMigrations(context).flatMap(({ clusterSpecs }) =>
+  const hostsOfOtherRequests = listConcurrentMigrations(context).flatMap(({ clusterSpecs }) =>
     clusterSpecs.flatMap(listApprovedHosts),
   );
-  const ids = [...hosts, ...others].map(({ id }) => id);
-  return (inventory.length > 0 && inventory.every(({ id }) => ids.includes(id))) || undefined;
+  const idsToDelete = [...hosts, ...hostsOfOtherRequests].map(({ id }) => id);
+  return inventory.length > 0 && inventory.every(({ id }) => idsToDelete.includes(id));
 }
 
-/** @throws {UnknownFactError} If the source's host list cannot be read, or cannot be believed. */
+/**
+ * Returns the source's host list, if it can be trusted to show which hosts are left to delete.
+ *
+ * @throws {UnknownFactError} If the list cannot be read, or cannot be believed.
+ */
 function readInventory(
   context: PlannerContext,
   { reports, inconclusiveOcps, explanation = {} }: DetailedObservation,
-) {
+): readonly InventoryHost[] {
   const { request, migration, snapshot } = context;
-  const { source: ocp } = request.spec;
+  const { source } = request.spec;
+
   // Hosts are deleted only while the source confirms that it has released their cluster.
-  if (inconclusiveOcps?.includes(ocp)) throw new UnknownFactError(explanation);
-  const hosts = read(snapshot, { kind: 'hosts', ocp });
-  // Once a cluster's hosts were seen gone, an unknown inventory no longer delays its takeover. Doubting the list
-  // because of such a host would therefore hide that it has reappeared.
-  const awaited = listClustersForHostCheck(migration).filter(
+  if (inconclusiveOcps?.includes(source)) throw new UnknownFactError(explanation);
+  const hosts = read(snapshot, { kind: 'hosts', ocp: source });
+
+  // An empty cluster list is no such confirmation while a host that is not offline still runs the cluster.
+  // Clusters whose hosts were already seen gone are left out. An unknown inventory no longer delays their takeover,
+  // so doubting the list would hide that one of their hosts is back.
+  const awaitedKeys = listClustersForHostCheck(migration).filter(
     (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
   );
-  const hasNoClusters = reports.some(({ role, presence }) => role === 'source' && hasEmptyList(presence));
-  if (
-    hasNoClusters &&
-    hosts.some((host) => !isOffline(host) && awaited.some((key) => runsCluster(host, key)))
-  ) {
-    throw new UnknownFactError({ cause: { code: 'empty-cluster-list', ocp } });
+  const runsAwaitedCluster = (host: InventoryHost) =>
+    !isOffline(host) && awaitedKeys.some((key) => runsCluster(host, key));
+  const listsNoClusters = reports.some(({ role, presence }) => role === 'source' && hasEmptyList(presence));
+  if (listsNoClusters && hosts.some(runsAwaitedCluster)) {
+    throw new UnknownFactError({ cause: { code: 'empty-cluster-list', ocp: source } });
   }
-  // An OCP that is restarting, or has revoked our role, also returns an empty list.
+
+  // An empty host list need not mean that the hosts were deleted. An OCP that is restarting, or has revoked the role
+  // of Moveout's user, returns one too.
   if (hosts.length === 0 && !isEmptyInventoryExpected(context)) {
-    throw new UnknownFactError({ cause: { code: 'empty-host-list', ocp } });
+    throw new UnknownFactError({ cause: { code: 'empty-host-list', ocp: source } });
   }
   return hosts;
 }
@@ -122,6 +163,8 @@ function isEmptyInventoryExpected(context: PlannerContext): boolean {
   const { mayInventoryBeEmpty = false, requests } = migration.hostDeletion;
   const isRequested = (key: string) => requests.some(({ cluster }) => cluster === key);
   if (!mayInventoryBeEmpty || !listClustersForHostCheck(migration).every(isRequested)) return false;
+
+  // A migration of another request that has not started yet must still have its hosts in the source.
   return !listConcurrentMigrations(context).some(isPending);
 }
 

@@ -1,9 +1,16 @@
 /** Observes a migration in a snapshot: where its clusters are, and which task is running. */
 
+import { uniq } from 'es-toolkit';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { Task } from '../cluster/task.ts';
-import type { ClusterLocations, MigrationEvent, Operation } from '../events/events.ts';
+import type {
+  ClusterLocation,
+  ClusterLocations,
+  MigrationEvent,
+  Operation,
+  Sighting,
+} from '../events/events.ts';
 import { type Failure, getFailureDescription } from '../failure/failure.ts';
 import type { Observation, ObservedTask } from '../migration/location.ts';
 import { inferTask, listSurprises } from '../migration/location.ts';
@@ -24,7 +31,7 @@ import {
   findLeftover,
   getDatabaseStates,
   hasJustMovedOut,
-  isResultListed,
+  isOperationClusterListed,
   listMissingClusters,
   listReturns,
   resolveReports,
@@ -63,8 +70,12 @@ interface ObservationResult {
 export function observeMigration(context: PlannerContext): ObservationResult {
   const { operation } = context.migration;
   if (operation.kind !== 'task') return observeLists(context);
+
+  // While Moveout follows a task, that task says more than the cluster lists.
   const result = attempt(() => readOperationTask(context, operation));
   if ('value' in result) return observeTask(context, operation, result.value);
+
+  // The task cannot be read. A user's action makes do with the lists, but the planner waits for the task.
   if (context.isForAction) return observeListsWithTask(context, operation, undefined);
   return observeTaskOutage(context, result.failure);
 }
@@ -73,7 +84,7 @@ function observeLists(context: PlannerContext): ObservationResult {
   return debounce(context, locateClusters(context));
 }
 
-/** Reads no cluster list, and forgets what the last ones showed. */
+/** Returns an observation without locations, and forgets what the last cluster lists showed. It reads nothing. */
 function skipLists(context: PlannerContext): ObservationResult {
   return {
     observation: { locations: {}, reports: [], unstoredEvents: trackSightings(context, []).events },
@@ -88,7 +99,11 @@ function skipLists(context: PlannerContext): ObservationResult {
   };
 }
 
-/** The OCP has responded. `ocpTask` is `undefined` if it does not show the task. */
+/**
+ * Observes a migration whose OCP has responded to the read of its task.
+ *
+ * @param ocpTask `undefined` if the OCP does not show the task.
+ */
 function observeTask(
   context: PlannerContext,
   operation: TaskOperation,
@@ -96,25 +111,30 @@ function observeTask(
 ): ObservationResult {
   if (ocpTask === undefined) return observeListsWithTask(context, operation, undefined);
   const task = toObservedTask(context, operation, ocpTask);
+
+  // If the task has failed, was rolled back or has an unknown state, only the lists show where the cluster is.
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
-  const { observation, memory } =
-    isProgressing && !needsLists(context)
-      ? skipLists(context)
-      : observeListsWithTask(context, operation, task);
-  return {
-    // Debouncing removes the task while the lists show a surprise. A task that is progressing would then look
-    // unobservable, so it is put back.
-    observation: isProgressing ? { ...observation, task } : observation,
-    memory: { ...memory, task: ocpTask },
-  };
+  if (!isProgressing) {
+    const { observation, memory } = observeListsWithTask(context, operation, task);
+    return { observation, memory: { ...memory, task: ocpTask } };
+  }
+
+  // A task that is progressing is polled every second, and most of those polls do without the lists.
+  const { observation, memory } = needsLists(context)
+    ? observeListsWithTask(context, operation, task)
+    : skipLists(context);
+
+  // The task is set in either case, because `debounce` removes it while the lists show something unexpected.
+  return { observation: { ...observation, task }, memory: { ...memory, task: ocpTask } };
 }
 
-/** The read of the task has failed, so its state is unknown, whatever the lists show. */
+/** Observes a migration whose task could not be read. The task's state is then unknown, whatever the lists show. */
 function observeTaskOutage(context: PlannerContext, failure: Failure): ObservationResult {
   const { observation, memory } = needsLists(context) ? observeLists(context) : skipLists(context);
-  const ocp = getResponsibleOcp(context);
-  const explanation = { ...getFailureDescription(failure), ocp };
-  const inconclusiveOcps = [...new Set([ocp, ...(observation.inconclusiveOcps ?? [])])];
+
+  const ocpName = getResponsibleOcp(context);
+  const explanation = { ...getFailureDescription(failure), ocp: ocpName };
+  const inconclusiveOcps = uniq([ocpName, ...(observation.inconclusiveOcps ?? [])]);
   return {
     observation: { ...observation, task: undefined, explanation, inconclusiveOcps },
     memory: { ...memory, inconclusiveOcps },
@@ -133,11 +153,15 @@ function observeListsWithTask(
   return debounce(context, { observation: { ...observation, task }, memory });
 }
 
-/** Anticipates the event of a success. While storage is down, the cluster would otherwise be expected in its old place. */
+/**
+ * Returns the context as if a task's success were already stored. While the storage is down that event cannot be
+ * written, and the cluster would still be expected in its old place.
+ */
 function applySuccess(context: PlannerContext, intent: Operation): PlannerContext {
   return { ...context, migration: { ...context.migration, operation: { kind: 'succeeded', intent } } };
 }
 
+/** Whether this poll of a task must read the cluster lists too. */
 function needsLists(context: PlannerContext): boolean {
   // While the migration is stalled, someone may take the cluster over elsewhere, which only the lists would show.
   const isStalled = context.migration.stallReason !== undefined;
@@ -146,11 +170,17 @@ function needsLists(context: PlannerContext): boolean {
 
 /** A task says nothing about other clusters and OCPs, so the lists are read as often as for a waiting migration. */
 function areListsDue({ memory, timeouts, monotonicMs }: PlannerContext): boolean {
-  const { surprises = [], locatedAt = Number.NEGATIVE_INFINITY } = memory;
-  return surprises.length > 0 || monotonicMs - locatedAt >= timeouts.waitingPollMs;
+  const { surprises = [], locatedAt } = memory;
+  if (locatedAt === undefined || surprises.length > 0) return true;
+  return monotonicMs - locatedAt >= timeouts.waitingPollMs;
 }
 
-/** Reports all locations as unknown until an unexpected observation has been confirmed. */
+/**
+ * Reports all locations as unknown until an unexpected observation has lasted, because OCP's lists can be stale.
+ *
+ * If hz suddenly omits `payments`, for example, that is a surprise. It is believed once hz has omitted the cluster for
+ * a minute, or for five minutes if hz lists no clusters at all.
+ */
 function debounce(context: PlannerContext, { observation, memory }: ObservationResult): ObservationResult {
   const { migration, snapshot, timeouts } = context;
   const surprises = trackSurprises(context, observation);
@@ -158,141 +188,196 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
   const areConfirmed = surprises.every((timer) =>
     isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty }),
   );
+
   const debounced = areConfirmed ? observation : toUnconfirmed(context, observation);
-  return {
-    observation: debounced,
-    memory: { ...memory, locations: keepMoves(context, debounced.locations), surprises },
-  };
+  const locations = retainUnrecordedMoves(context, debounced.locations);
+  return { observation: debounced, memory: { ...memory, locations, surprises } };
 }
 
+/** Returns a timer for each surprise in an observation. One that the last observation had too keeps its timer. */
 function trackSurprises(
   { migration, memory, monotonicMs }: PlannerContext,
   observation: Observation,
 ): Timer[] {
-  return listSurprises(migration, observation).map(
-    (condition) =>
-      memory.surprises?.find((timer) => timer.condition === condition) ?? { condition, since: monotonicMs },
-  );
+  return listSurprises(migration, observation).map((condition) => {
+    const runningTimer = memory.surprises?.find((timer) => timer.condition === condition);
+    return runningTimer ?? { condition, since: monotonicMs };
+  });
 }
 
+/** Whether an OCP lists no clusters at all, although it should list one of the migration's. */
 function hasUnexpectedEmptyList(migration: Migration, { task, reports }: DetailedObservation): boolean {
-  // A move-out that has succeeded explains an empty list, unless its success was inferred from that very list.
-  const shouldList = ({ key, role }: PresenceReport) =>
-    (task?.isInferred && task.intent.ocp === role) ||
-    (migration.knownLocations[key] === (role ?? 'other') && !hasJustMovedOut(migration, key));
-  return reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
+  return reports.some(({ key, role, presence }) => {
+    if (!hasEmptyList(presence)) return false;
+
+    // A task whose result was inferred from this very list cannot explain why the list is empty.
+    if (task?.isInferred && task.intent.ocp === role) return true;
+
+    // A move-out that is known to have succeeded does explain it.
+    const isRecordedHere = migration.knownLocations[key] === (role ?? 'other');
+    return isRecordedHere && !hasJustMovedOut(migration, key);
+  });
 }
 
-/** Removes what the table would act on, and names the OCP whose report is unexpected. */
+/** Removes from an unconfirmed observation what the table would act on, and names the OCP whose report is unexpected. */
 function toUnconfirmed(context: PlannerContext, observation: DetailedObservation): DetailedObservation {
   const { clusters, knownLocations } = context.migration;
-  const unexpectedReport = observation.reports.find(
-    ({ key, role = 'other', presence }) => isManaging(presence) === (knownLocations[key] !== role),
-  );
-  const ocp = unexpectedReport?.ocp ?? getResponsibleOcp(context);
+
+  // A report is unexpected if it clearly contradicts the recorded location. A third OCP's location is `other`.
+  const unexpectedReport = observation.reports.find(({ key, role = 'other', presence }) => {
+    const isManaged = isManaging(presence);
+    const isRecordedHere = knownLocations[key] === role;
+    return isManaged !== undefined && isManaged !== isRecordedHere;
+  });
+  const ocpName = unexpectedReport?.ocp ?? getResponsibleOcp(context);
+
   return {
     ...observation,
     locations: Object.fromEntries(clusters.map((key) => [key, 'unknown' as const])),
     isListed: undefined,
     task: undefined,
     isUnconfirmed: true,
-    explanation: { cause: { code: 'unexpected-location', ocp }, ocp },
+    explanation: { cause: { code: 'unexpected-location', ocp: ocpName }, ocp: ocpName },
   };
 }
 
-/** A confirmed move that is not recorded stands while the location is unknown, so that the status does not go back. */
-function keepMoves({ migration, memory }: PlannerContext, locations: ClusterLocations): ClusterLocations {
-  const moves = Object.entries(memory.locations ?? {}).filter(
-    ([key, location]) => locations[key] === 'unknown' && location !== migration.knownLocations[key],
+/**
+ * Returns the locations to remember for the status. A cluster whose location has become unknown keeps the last one that
+ * was observed, if no event records that yet.
+ *
+ * For example, `payments` was seen gone from hz while the storage was down, and now hz is unreachable. The status
+ * would otherwise fall back to the recorded location, and show the cluster in hz again.
+ */
+function retainUnrecordedMoves(
+  { migration, memory }: PlannerContext,
+  locations: ClusterLocations,
+): ClusterLocations {
+  const unrecordedMoves = Object.entries(memory.locations ?? {}).filter(
+    ([key, lastLocation]) => locations[key] === 'unknown' && lastLocation !== migration.knownLocations[key],
   );
-  return { ...locations, ...Object.fromEntries(moves) };
+  return { ...locations, ...Object.fromEntries(unrecordedMoves) };
 }
 
-/** Combines what the OCPs report. */
+/** Reads the OCPs' cluster lists, and combines them into an observation that has not been debounced yet. */
 function locateClusters(context: PlannerContext): ObservationResult {
   const { migration, memory, monotonicMs } = context;
+
+  // Ask the source and the target first. Their reports decide which clusters must be sought in the other OCPs.
   const sourceAndTarget = askSourceAndTarget(context);
   const thirdOcpReports = askThirdOcps(context, listSoughtClusters(context, sourceAndTarget));
   const reports = [...sourceAndTarget, ...thirdOcpReports];
-  const { sightings, contested, events } = trackSightings(context, reports);
+
+  // Locate each cluster. An OCP that was seen with one earlier casts doubt on that until it is seen without it.
+  const { sightings, contested, events: sightingEvents } = trackSightings(context, reports);
   const locations = resolveLocations(migration, reports, contested);
   const { inconclusiveOcps, explanation } = explainDoubts(migration, reports, contested);
+
+  // The observation has what the transition table decides on.
   const managedElsewhere = thirdOcpReports.filter(({ presence }) => isManaging(presence));
   const [firstElsewhere] = managedElsewhere;
-  const tasks = sourceAndTarget.flatMap((report) => toListedTask(report) ?? []);
-  return {
-    observation: {
-      reports,
-      locations,
-      inconclusiveOcps,
-      explanation,
-      task: selectTask(migration, locations, tasks),
-      isListed: isResultListed(migration, sourceAndTarget),
-      busyState: findBusyState(migration, sourceAndTarget),
-      areAllInSource: reports.every(({ role, presence }) => role !== 'source' || isManaging(presence)),
-      thirdOcp: firstElsewhere && { ocp: firstElsewhere.ocp, cluster: firstElsewhere.key },
-      leftover: findLeftover(sourceAndTarget),
-      isUnconfirmed: hasCompetingTask(migration, tasks),
-      unstoredEvents: [...events, ...listReturns(migration, sourceAndTarget)],
-    },
-    memory: {
-      sightings,
-      inconclusiveOcps,
-      missingClusters: listMissingClusters(migration, sourceAndTarget),
-      thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
-      databaseStates: { ...memory.databaseStates, ...getDatabaseStates(sourceAndTarget) },
-      consoleTask: findConsoleTask(migration, sourceAndTarget),
-      locatedAt: monotonicMs,
-    },
+  const tasks = sourceAndTarget.map(toListedTask).filter((task) => task !== undefined);
+  const sourceReports = reports.filter(({ role }) => role === 'source');
+  const observation: DetailedObservation = {
+    reports,
+    locations,
+    inconclusiveOcps,
+    explanation,
+    task: selectTask(migration, locations, tasks),
+    isListed: isOperationClusterListed(migration, sourceAndTarget),
+    busyState: findBusyState(migration, sourceAndTarget),
+    areAllInSource: sourceReports.every(({ presence }) => isManaging(presence)),
+    thirdOcp: firstElsewhere && { ocp: firstElsewhere.ocp, cluster: firstElsewhere.key },
+    leftover: findLeftover(sourceAndTarget),
+    isUnconfirmed: hasCompetingTask(migration, tasks),
+    unstoredEvents: [...sightingEvents, ...listReturns(migration, sourceAndTarget)],
   };
+
+  // The memory gets what the status shows, and what the next observation builds on.
+  const memoryChanges: MigrationMemory = {
+    sightings,
+    inconclusiveOcps,
+    missingClusters: listMissingClusters(migration, sourceAndTarget),
+    thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
+    databaseStates: { ...memory.databaseStates, ...getDatabaseStates(sourceAndTarget) },
+    consoleTask: findConsoleTask(migration, sourceAndTarget),
+    locatedAt: monotonicMs,
+  };
+  return { observation, memory: memoryChanges };
 }
 
-/** Lists the clusters to look for in third OCPs: normally those that may be in neither the source nor the target. */
+/**
+ * Lists the clusters to look for in third OCPs.
+ *
+ * @param reports Those of the source and the target.
+ */
 function listSoughtClusters(
   { request, migration, isForAction }: PlannerContext,
   reports: readonly PresenceReport[],
-) {
-  // A third OCP that an operator went on without may come back with a cluster, wherever else that is by now.
+): readonly ClusterSpec[] {
+  // All are sought before a user's action, and after an operator has continued without a third OCP. That OCP may come
+  // back with a cluster, even if the target has it by then.
   const { source, target } = request.spec;
-  const isThirdOcpDoubted = migration.history.doubtedOcps?.some((ocp) => ocp !== source && ocp !== target);
+  const isThirdOcpDoubted = migration.history.doubtedOcps?.some(
+    (ocpName) => ocpName !== source && ocpName !== target,
+  );
   if (isForAction || isThirdOcpDoubted) return migration.clusterSpecs;
 
-  function needsThirdOcps(clusterSpec: ClusterSpec) {
+  // Otherwise, only those that may be in neither the source nor the target are sought.
+  return migration.clusterSpecs.filter((clusterSpec) => {
     const location = resolveReports(migration, reports, getClusterKey(clusterSpec));
     return location === 'none' || (location === 'unknown' && mayHaveLeftSource(migration));
-  }
-  return migration.clusterSpecs.filter(needsThirdOcps);
+  });
 }
 
-/** Returns each cluster's location. One that no OCP lists is unknown while a sighting of it is unresolved. */
+/**
+ * Returns each cluster's location. One that no OCP lists is `unknown` instead of `none` while an OCP that was seen with
+ * it may still have it.
+ *
+ * @param contested The reports of the OCPs that were seen with a cluster, and have not been seen without it since.
+ */
 function resolveLocations(
   migration: Migration,
   reports: readonly PresenceReport[],
   contested: readonly PresenceReport[],
 ): ClusterLocations {
-  // A third OCP lists nothing once its last cluster has left. If that were doubted, nobody would be told that the
-  // cluster is unmanaged. Once the move is recorded, the sighting still holds up a takeover.
-  const doubts = contested.filter(
-    ({ key, presence }) => migration.knownLocations[key] === 'none' || !hasEmptyList(presence),
-  );
-  const locate = (key: string) => {
+  // There is one exception. Suppose that `payments` is recorded in a third OCP, and someone moves it out there. If it
+  // was that OCP's last cluster, the list is now empty. Doubting that list would hide that `payments` is unmanaged, so
+  // it is believed until the move is recorded. From then on, the sighting holds up a takeover again.
+  const doubts = contested.filter(({ key, presence }) => {
+    const isRecordedAsUnmanaged = migration.knownLocations[key] === 'none';
+    return isRecordedAsUnmanaged || !hasEmptyList(presence);
+  });
+
+  function locate(key: string): ClusterLocation {
     const location = resolveReports(migration, reports, key);
-    return location === 'none' && doubts.some((report) => report.key === key) ? 'unknown' : location;
-  };
+    const isDoubted = doubts.some((report) => report.key === key);
+    return location === 'none' && isDoubted ? 'unknown' : location;
+  }
   return Object.fromEntries(migration.clusters.map((key) => [key, locate(key)]));
 }
 
-/** Returns the sightings after these reports, the event that stores them, and the reports that leave one unresolved. */
-function trackSightings({ migration, memory }: PlannerContext, reports: readonly PresenceReport[]) {
-  const stored = migration.sightings ?? [];
-  const sightings = reports.reduce(
-    (all, report) => updateSightings(migration, all, report),
-    memory.sightings ?? stored,
-  );
-  const isStored = JSON.stringify(sightings) === JSON.stringify(stored);
+interface TrackedSightings {
+  readonly sightings: readonly Sighting[];
+  /** The event that stores the sightings; empty if they are stored already. */
+  readonly events: readonly MigrationEvent[];
+  /** The reports of the OCPs that were seen with a cluster, and have not been seen without it since. */
+  readonly contested: readonly PresenceReport[];
+}
+
+/** Updates the sightings, which say which OCPs must be seen without a cluster before its takeover. */
+function trackSightings(
+  { migration, memory }: PlannerContext,
+  reports: readonly PresenceReport[],
+): TrackedSightings {
+  // The memory takes precedence over the events, because it may have a sighting that could not be stored yet.
+  const storedSightings = migration.sightings ?? [];
+  let sightings = memory.sightings ?? storedSightings;
+  for (const report of reports) sightings = updateSightings(migration, sightings, report);
+
+  const isStored = JSON.stringify(sightings) === JSON.stringify(storedSightings);
   return {
     sightings,
-    events: isStored ? [] : [{ type: 'sightings-changed', sightings } as const],
+    events: isStored ? [] : [{ type: 'sightings-changed', sightings }],
     contested: reports.filter((report) => isSightingUnresolved(migration, sightings, report)),
   };
 }

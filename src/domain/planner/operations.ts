@@ -4,7 +4,7 @@ import { mergeStrategies } from '../backup/previous-strategy.ts';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey, isOffline } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { Operation } from '../events/events.ts';
+import type { MigrationEvent, Operation } from '../events/events.ts';
 import { omitUnreadableThirdOcps } from '../hosts/classification.ts';
 import { toDeletionRequests } from '../hosts/deletion.ts';
 import { listRemainingHosts, retainHostsInUse } from '../migration/approved-hosts.ts';
@@ -15,6 +15,7 @@ import { findEntry } from '../observation/presence.ts';
 import type { Snapshot } from '../observation/snapshot.ts';
 import { read, UnknownFactError } from '../observation/snapshot.ts';
 import { shouldKeepClusterInfo } from '../preflight/cluster-plan.ts';
+import type { ClusterFacts } from '../preflight/preflight.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import { isWholeInventory } from './host-deletion.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
@@ -22,102 +23,144 @@ import { isOutdated, REFRESH, sendOnce, store } from './plan.ts';
 import { planPreparation, readPrecheck } from './preparation.ts';
 import { planProxyMoveOut, planProxyStall } from './proxies.ts';
 import { toReadSource } from './reports.ts';
+import type { Write } from './write.ts';
 
 const DEFERRAL = { type: 'operation-deferred' } as const;
 
-/** Plans the move-out of one cluster. A migration's first move-out is prepared first, which may block it. */
+/**
+ * Plans the move-out of one cluster, or the next thing that must happen before it.
+ *
+ * @throws {UnknownFactError} If a read has failed, or the source does not list the cluster.
+ */
 export function planMoveOut(context: PlannerContext, operation: Operation): Plan {
-  const { request, migration, snapshot } = context;
-  const { source: ocp, target } = request.spec;
-  const proxyPlan = needsPreparation(migration)
-    ? planProxyMoveOut(context)
-    : planProxyStall(context, operation.cluster);
+  const { request, migration } = context;
+  const isFirstMoveOut = needsPreparation(migration);
+
+  // Some OBProxies must leave the source before their clusters. The first move-out waits for that, and a later one
+  // stalls if such an OBProxy is in the source.
+  const proxyPlan = isFirstMoveOut ? planProxyMoveOut(context) : planProxyStall(context, operation.cluster);
   if (proxyPlan !== undefined) return proxyPlan;
 
-  // All strategies are saved now, because an operator may move the remaining clusters manually. They are read first,
-  // because that can be slow, and the hosts must be current.
-  const saves = listSpecsInSource(migration).flatMap((member) => saveStrategies(context, member));
-  const preparation = needsPreparation(migration) ? planPreparation(context) : undefined;
-  if (preparation !== undefined) return preparation;
+  // A move-out deletes the backup strategies. Those of all clusters are saved now, because an operator may move the
+  // remaining ones manually. Reading them can be slow, so it comes before the hosts, which must be current.
+  const saveCommands = listSpecsInSource(migration).flatMap((member) => planStrategySave(context, member));
 
+  // The checks must pass and the credentials be delivered before the first cluster leaves.
+  if (isFirstMoveOut) {
+    const preparationPlan = planPreparation(context);
+    if (preparationPlan !== undefined) return preparationPlan;
+  }
+
+  // A host that has begun to run something else since the approval is recorded as retained before anything is sent.
   const clusterSpec = getClusterSpec(migration, operation.cluster);
-  // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
-  const listed = requireEntry(snapshot, ocp, clusterSpec);
-  const sources = context.ocpNames.map((name) => toReadSource(context, name, [ocp, target].includes(name)));
-  const facts = readClusterFacts(snapshot, sources, listed);
-  if (facts === undefined) throw createNotListedError(ocp, clusterSpec);
+  const facts = readCurrentFacts(context, clusterSpec);
   const { cluster } = facts;
-  const listings = omitUnreadableThirdOcps(facts.listings, target);
+  const listings = omitUnreadableThirdOcps(facts.listings, request.spec.target);
   const hosts = listRemainingHosts(migration, clusterSpec, cluster.hosts, { cluster, listings });
   const retention = retainHostsInUse(hosts);
   if (retention !== undefined) return store(retention);
 
+  // Store the intent, and send the move-out. An old OCP cannot delete hosts with it, so there the intent does not count
+  // as a request to delete them.
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
-  const intent = {
-    ...describeIntent(snapshot, operation, cluster),
+  const intent: MigrationEvent = {
+    type: 'operation-intended',
+    intent: operation,
+    lastTaskId: readLastTaskId(context.snapshot, cluster),
     clusterId: cluster.id,
     status: cluster.status,
     hostsToDelete: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
-    hasOnlyTheseHosts: isWholeInventory(context, deletable),
+    hasOnlyTheseHosts: isWholeInventory(context, deletable) ? true : undefined,
   };
   const params = {
     deleteHostIds: deletable.map(({ id }) => id),
     skipHostIds: cluster.hosts.filter(isOffline).map(({ id }) => id),
     keepClusterInfo: shouldKeepClusterInfo(request.spec, clusterSpec, cluster),
   };
-  return {
-    commands: [
-      ...saves,
-      ...sendOnce(intent, { kind: 'move-out', ocp, clusterId: cluster.id, params }, DEFERRAL),
-    ],
-  };
+  const write: Write = { kind: 'move-out', ocp: request.spec.source, clusterId: cluster.id, params };
+  return { commands: [...saveCommands, ...sendOnce(intent, write, DEFERRAL)] };
 }
 
-function saveStrategies(
+/**
+ * Returns what the OCPs now report about a cluster in the source and about its hosts.
+ *
+ * @throws {UnknownFactError} If a read has failed, or the source does not have the cluster.
+ */
+function readCurrentFacts(context: PlannerContext, clusterSpec: ClusterSpec): ClusterFacts {
+  const { request, snapshot, ocpNames } = context;
+  const { source, target } = request.spec;
+
+  // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
+  const entry = requireEntry(snapshot, source, clusterSpec);
+
+  const readSources = ocpNames.map((ocpName) =>
+    toReadSource(context, ocpName, { isRequired: ocpName === source || ocpName === target }),
+  );
+  const facts = readClusterFacts(snapshot, readSources, entry);
+  if (facts === undefined) throw createNotListedError(source, clusterSpec);
+  return facts;
+}
+
+/** Plans to save a cluster's backup strategies as the source has them now, so that they can be recreated later. */
+function planStrategySave(
   { request, migration: { history }, snapshot }: PlannerContext,
   clusterSpec: ClusterSpec,
 ): Command[] {
-  const { ocp, id } = requireEntry(snapshot, request.spec.source, clusterSpec);
+  const entry = requireEntry(snapshot, request.spec.source, clusterSpec);
+  const report = read(snapshot, { kind: 'backups', ocp: entry.ocp, id: entry.id });
+
+  // The full settings can contain storage keys, so they are saved with the secrets.
   const cluster = getClusterKey(clusterSpec);
-  const report = read(snapshot, { kind: 'backups', ocp, id });
-  const known = listPreviousStrategies(history, clusterSpec);
-  const strategies = mergeStrategies(known, report, history.departed.includes(cluster));
-  const save: Command = { kind: 'save-backups', cluster, strategies: report.strategies };
-  if (JSON.stringify(strategies) === JSON.stringify(known)) return [save];
-  return [save, { kind: 'store', events: [{ type: 'strategies-read', cluster, strategies }] }];
+  const commands: Command[] = [{ kind: 'save-backups', cluster, strategies: report.strategies }];
+
+  // The events have only a summary of each strategy, which is updated if it has changed. A cluster that has left the
+  // source and returned has lost its strategies that way, so they do not count as deleted.
+  const recorded = listPreviousStrategies(history, clusterSpec);
+  const hasReturned = history.departed.includes(cluster);
+  const strategies = mergeStrategies(recorded, report, hasReturned);
+  if (JSON.stringify(strategies) !== JSON.stringify(recorded)) {
+    commands.push({ kind: 'store', events: [{ type: 'strategies-read', cluster, strategies }] });
+  }
+  return commands;
 }
 
-/** Plans the takeover of one cluster, if the OCP's precheck passes. */
+/** Plans the takeover of one cluster, if the OCP's precheck passes. In a rollback, that OCP is the source. */
 export function planTakeover(context: PlannerContext, operation: Operation): Plan {
   const { request, migration, snapshot } = context;
-  const ocp = getOcpName(request.spec, operation.ocp);
-  const params = readPrecheck(context, operation.ocp, getClusterSpec(migration, operation.cluster), {
-    kind: 'before-takeover',
-  });
-  // During a slow precheck, someone may have taken the cluster over in a console.
+  const { ocp: role, cluster: key } = operation;
+  const ocpName = getOcpName(request.spec, role);
+
+  // The precheck returns the takeover's parameters. If it was slow, the other reads are repeated, because someone may
+  // have taken the cluster over in a console in the meantime.
+  const precheck = readPrecheck(context, role, getClusterSpec(migration, key), { kind: 'before-takeover' });
   if (isOutdated(context)) return REFRESH;
-  if ('failure' in params) return store({ type: 'stalled', reason: 'rejected', failure: params.failure });
-  // An earlier takeover may have left a record behind, whose task could be mistaken for that of this takeover.
-  const leftover = read(snapshot, { kind: 'clusters', ocp }).find(
-    (listed) => getClusterKey(listed) === operation.cluster,
-  );
-  const intent = describeIntent(snapshot, operation, leftover);
-  return { commands: sendOnce(intent, { kind: 'takeover', ocp, params }, DEFERRAL) };
+  if ('failure' in precheck) return store({ type: 'stalled', reason: 'rejected', failure: precheck.failure });
+
+  // An earlier takeover may have left a record behind, whose task must not be mistaken for that of this takeover.
+  const entries = read(snapshot, { kind: 'clusters', ocp: ocpName });
+  const leftover = entries.find((entry) => getClusterKey(entry) === key);
+  const lastTaskId = leftover === undefined ? 0 : readLastTaskId(snapshot, leftover);
+
+  const intent: MigrationEvent = { type: 'operation-intended', intent: operation, lastTaskId };
+  return { commands: sendOnce(intent, { kind: 'takeover', ocp: ocpName, params: precheck }, DEFERRAL) };
 }
 
-/** The tasks are read last, so that any task with a higher ID is known to be new. */
-function describeIntent(snapshot: Snapshot, intent: Operation, listed: ClusterSummary | undefined) {
-  const [newest] =
-    listed === undefined ? [] : read(snapshot, { kind: 'tasks', ocp: listed.ocp, id: listed.id });
-  return { type: 'operation-intended', intent, lastTaskId: newest?.id ?? 0 } as const;
+/**
+ * Returns the ID of a cluster's newest task, or 0. If an operation's response is lost, Moveout takes a task with a
+ * higher ID for its own, so this is read shortly before the call.
+ */
+function readLastTaskId(snapshot: Snapshot, { ocp, id }: ClusterSummary): number {
+  const [newestTask] = read(snapshot, { kind: 'tasks', ocp, id });
+  return newestTask?.id ?? 0;
 }
 
-function requireEntry(snapshot: Snapshot, ocp: string, clusterSpec: ClusterSpec): ClusterSummary {
-  const listed = findEntry(snapshot, { ocp }, clusterSpec);
-  if (listed === undefined) throw createNotListedError(ocp, clusterSpec);
-  return listed;
+function requireEntry(snapshot: Snapshot, ocpName: string, clusterSpec: ClusterSpec): ClusterSummary {
+  const entry = findEntry(snapshot, { ocp: ocpName }, clusterSpec);
+  if (entry === undefined) throw createNotListedError(ocpName, clusterSpec);
+  return entry;
 }
 
-function createNotListedError(ocp: string, clusterSpec: ClusterSpec): UnknownFactError {
-  return new UnknownFactError({ cause: { code: 'not-listed', ocp, cluster: getClusterKey(clusterSpec) } });
+function createNotListedError(ocpName: string, clusterSpec: ClusterSpec): UnknownFactError {
+  const cluster = getClusterKey(clusterSpec);
+  return new UnknownFactError({ cause: { code: 'not-listed', ocp: ocpName, cluster } });
 }

@@ -103,7 +103,11 @@ export function remember(memory: MigrationMemory, plan: Plan): Plan {
   return { ...plan, memory: { ...memory, ...plan.memory } };
 }
 
-/** Plans a write whose intent is stored first, so that a crash cannot hide the call. */
+/**
+ * Plans a write whose intent is stored first, so that a crash cannot hide the call.
+ *
+ * @param deferral The event that withdraws the intent if the call turns out not to have been sent.
+ */
 export function sendOnce(intent: MigrationEvent, write: Write, deferral: MigrationEvent): Command[] {
   return [
     { kind: 'store', events: [intent] },

@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { OcpRole } from '../events/events.ts';
-import type { FailedCheck, Failure } from '../failure/failure.ts';
+import type { Failure } from '../failure/failure.ts';
 import { isFailedLogin } from '../failure/failure.ts';
 import { listRemainingHosts, retainHostsInUse, retainUnknownHosts } from '../migration/approved-hosts.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -13,6 +13,7 @@ import { listSpecsInSource, mayHaveLeftSource } from '../migration/migration.ts'
 import { readClusterFacts } from '../observation/cluster-facts.ts';
 import type { PrecheckStage } from '../observation/precheck.ts';
 import { findEntry } from '../observation/presence.ts';
+import type { QueryResult } from '../observation/snapshot.ts';
 import { deriveIfKnown, read, UnknownFactError } from '../observation/snapshot.ts';
 import { isUnreadBackupApproved, listAddedHosts, listLinkedProxies } from '../preflight/cluster-plan.ts';
 import type { ClusterFacts } from '../preflight/preflight.ts';
@@ -21,75 +22,93 @@ import { assumeProxiesGone } from '../preflight/proxy-plan.ts';
 import { getOcpName } from '../request/request.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { planNewAttempt, REFRESH, store } from './plan.ts';
+import type { Write } from './write.ts';
 
 /**
- * Advances the preparation: preflight checks, precheck, host retention and credential delivery.
+ * Plans the next step of the preparation for a migration's first move-out.
  *
  * @returns `undefined` once everything is ready, in a snapshot that is newer than the precheck and the delivery.
  */
 export function planPreparation(context: PlannerContext): Plan | undefined {
   const { request, migration, isRefreshed } = context;
-  const checked = runPreparationChecks(context);
-  if ('failure' in checked) return store({ type: 'stalled', reason: 'blocked', failure: checked.failure });
+
+  // The preflight checks and the target's precheck must pass for every cluster.
+  const checks = runPreparationChecks(context);
+  if (checks.kind === 'blocked')
+    return store({ type: 'stalled', reason: 'blocked', failure: checks.failure });
+  const { checkedClusters } = checks;
+
+  // The migration starts when they pass for the first time.
   if (migration.history.startedAt === undefined) {
-    return store({ type: 'started', clusters: orderStandbysFirst(migration, checked) });
+    return store({ type: 'started', clusters: orderStandbysFirst(migration, checkedClusters) });
   }
 
-  const hosts = checked.flatMap(({ clusterSpec, facts }) =>
+  // A host that runs something else is retained, and so is one whose use is unknown because an OCP is unreachable.
+  // The latter happens only without a target: with one, the preflight checks have waited for that OCP.
+  const hosts = checkedClusters.flatMap(({ clusterSpec, facts }) =>
     listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
   );
-  // A host whose use is unknown may run another cluster. With a target, the preflight checks have waited for it.
   const retention = retainHostsInUse(hosts) ?? retainUnknownHosts(hosts);
   if (retention !== undefined) return store(retention);
 
-  const undelivered = checked.find(
+  // Each cluster's credentials are delivered in turn, unless the requester has exported them in the console.
+  const undelivered = checkedClusters.find(
     ({ clusterSpec }) => !(getClusterKey(clusterSpec) in migration.history.credentialFiles),
   );
   if (undelivered !== undefined && !request.spec.exportedInConsole) {
     const { clusterSpec, facts } = undelivered;
-    const write = {
+    const write: Write = {
       kind: 'deliver-credentials',
       ocp: request.spec.source,
       clusterSpec,
       entry: facts.cluster,
-    } as const;
+    };
     return { commands: [{ kind: 'send', write }] };
   }
+
+  // The precheck and the delivery can take minutes, so the other reads are repeated once before the move-out.
   return isRefreshed ? undefined : REFRESH;
 }
 
 /**
- * Repeats the checks of a blocked or rejected migration every ten minutes. After a failed login, only an operator
- * repeats them.
+ * Repeats the checks of a blocked or rejected migration every ten minutes, and lets it continue once they pass.
  *
- * @returns `undefined` if the migration is stalled for another reason.
+ * @returns `undefined` if the migration is not one that is checked again.
  */
 export function planRecheck(context: PlannerContext): Plan | undefined {
   const { migration, memory, timeouts, monotonicMs } = context;
   const { stallReason, history } = migration;
-  const previous = history.stall?.failure;
-  if (mayHaveLeftSource(migration) || isFailedLogin(previous)) return undefined;
+  const previousFailure = history.stall?.failure;
   if (stallReason !== 'blocked' && stallReason !== 'rejected') return undefined;
-  const waitFrom = (time: number) => ({
-    waitMs: timeouts.stalledPollMs,
-    memory: { recheckTimerStartedAt: time },
-  });
-  const { recheckTimerStartedAt = monotonicMs } = memory;
-  if (monotonicMs - recheckTimerStartedAt < timeouts.blockedRecheckMs) return waitFrom(recheckTimerStartedAt);
 
-  const checked = deriveIfKnown(() => runPreparationChecks(context));
+  // An operator decides once a cluster has left, and also after a failed login, whose repetition could lock the account.
+  if (mayHaveLeftSource(migration) || isFailedLogin(previousFailure)) return undefined;
+
+  // Until the next check is due, the migration is only observed.
+  const { recheckTimerStartedAt = monotonicMs } = memory;
+  if (monotonicMs - recheckTimerStartedAt < timeouts.blockedRecheckMs) {
+    return { waitMs: timeouts.stalledPollMs, memory: { recheckTimerStartedAt } };
+  }
+
   // After a failed read the migration stays blocked, for the reason that is already on its card.
-  if (checked === undefined) return waitFrom(monotonicMs);
-  if (!('failure' in checked)) return planNewAttempt();
-  const { failure } = checked;
-  // A rejected SSH credential is deleted and then reported as missing. Comparing the causes would report it twice.
-  const isSame =
-    failure.kind === previous?.kind &&
-    (failure.kind !== undefined || failure.cause?.code === previous?.cause?.code);
-  // A failed login is always recorded. Otherwise the checks would repeat it, and could lock the account.
-  return isSame && !isFailedLogin(failure)
-    ? waitFrom(monotonicMs)
-    : store({ type: 'stalled', reason: 'blocked', failure });
+  const checks = deriveIfKnown(() => runPreparationChecks(context));
+  const restartTimer = { waitMs: timeouts.stalledPollMs, memory: { recheckTimerStartedAt: monotonicMs } };
+  if (checks === undefined) return restartTimer;
+  if (checks.kind === 'passed') return planNewAttempt();
+
+  // The same blocker is not reported twice. But a failed login is always recorded, because that stops these checks.
+  const { failure } = checks;
+  if (isSameBlocker(failure, previousFailure) && !isFailedLogin(failure)) return restartTimer;
+  return store({ type: 'stalled', reason: 'blocked', failure });
+}
+
+/**
+ * Compares failures by their kind, and by their cause only if they have no kind. One problem can have two causes: a
+ * rejected SSH credential is deleted, and the next check reports it as missing.
+ */
+function isSameBlocker(failure: Failure, previous: Failure | undefined): boolean {
+  if (failure.kind !== previous?.kind) return false;
+  return failure.kind !== undefined || failure.cause?.code === previous?.cause?.code;
 }
 
 interface CheckedCluster {
@@ -97,92 +116,147 @@ interface CheckedCluster {
   readonly facts: ClusterFacts;
 }
 
+/** The clusters that are still in the source if all of them pass their checks, or else the first blocker. */
+type PreparationChecks =
+  | { readonly kind: 'passed'; readonly checkedClusters: readonly CheckedCluster[] }
+  | { readonly kind: 'blocked'; readonly failure: Failure };
+
 /**
  * Checks each cluster that is still in the source. User permissions are not checked again.
  *
  * @throws {UnknownFactError} If the checks need something that cannot be read.
  */
-export function runPreparationChecks(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
-  const { request, migration, snapshot } = context;
-  const sources = context.ocpNames.map((ocp) => ({ ocp }));
-  const { source: ocp } = request.spec;
-  const checked: CheckedCluster[] = [];
+export function runPreparationChecks(context: PlannerContext): PreparationChecks {
+  const { request, migration, snapshot, ocpNames } = context;
+  const { source } = request.spec;
+  // All OCPs are read, because any of them may use one of the clusters' hosts.
+  const readSources = ocpNames.map((ocpName) => ({ ocp: ocpName }));
+
+  const checkedClusters: CheckedCluster[] = [];
   for (const clusterSpec of listSpecsInSource(migration)) {
-    const listed = findEntry(snapshot, { ocp }, clusterSpec);
-    const facts = listed && readClusterFacts(snapshot, sources, listed);
+    // The source must list the cluster, and have its details.
+    const entry = findEntry(snapshot, { ocp: source }, clusterSpec);
+    const facts = entry && readClusterFacts(snapshot, readSources, entry);
     if (facts === undefined) {
-      return { failure: { cause: { code: 'not-listed', ocp, cluster: getClusterKey(clusterSpec) } } };
+      const cluster = getClusterKey(clusterSpec);
+      return { kind: 'blocked', failure: { cause: { code: 'not-listed', ocp: source, cluster } } };
     }
+
     const failure = findBlocker(context, { clusterSpec, facts });
-    if (failure !== undefined) return { failure };
-    checked.push({ clusterSpec, facts });
+    if (failure !== undefined) return { kind: 'blocked', failure };
+    checkedClusters.push({ clusterSpec, facts });
   }
-  return checked;
+  return { kind: 'passed', checkedClusters };
 }
 
+/**
+ * Finds what keeps one cluster from moving out; `undefined` if nothing does.
+ *
+ * @throws {UnknownFactError} If a check lacks a fact. The migration then retries instead of being blocked.
+ */
 function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedCluster): Failure | undefined {
-  const { source: ocp, target } = context.request.spec;
-  const findings = runPreflight(assumeProxiesGone(facts, context.request.spec.proxies), {
+  const { source, target, proxies } = context.request.spec;
+
+  // Repeat the form's preflight checks. OBProxies that move out first are no blocker, because `proxies.ts` waits for them.
+  const findings = runPreflight(assumeProxiesGone(facts, proxies), {
     together: context.migration.clusters,
     target,
   });
   const blocker = findings.find((finding) => finding.level === 'blocker');
   if (blocker?.isUnread) throw new UnknownFactError(blocker.failure);
   if (blocker !== undefined) return blocker.failure;
+
   // The move-out deletes the strategies, so it waits for one that is unreadable, unless the approvers knew that.
   if (!isUnreadBackupApproved(clusterSpec, facts.unreadBackups)) {
     throw new UnknownFactError({
-      cause: { code: 'backups-unreported', ocp, cluster: getClusterKey(clusterSpec) },
-      ocp,
+      cause: { code: 'backups-unreported', ocp: source, cluster: getClusterKey(clusterSpec) },
+      ocp: source,
     });
   }
+
   return target === undefined ? undefined : findTakeoverBlocker(context, clusterSpec, facts.cluster);
 }
 
+/**
+ * Finds what would keep the target from taking a cluster over as it was approved.
+ *
+ * @param current The cluster as the source reports it now.
+ */
 function findTakeoverBlocker(
   context: PlannerContext,
   clusterSpec: ClusterSpec,
   current: Cluster,
 ): Failure | undefined {
-  const { request, migration } = context;
-  const { ocp, type } = current;
-  const cluster = getClusterKey(clusterSpec);
+  // The approval covers only the hosts and the OBProxies that the cluster had at the time.
   const addedHosts = listAddedHosts(clusterSpec, current);
-  if (addedHosts.length > 0) return { cause: { code: 'hosts-added', cluster, hosts: addedHosts } };
-  // `proxied` alone approves no OBProxy, because it has every cluster whose proxyro password was supplied.
-  const hasUnwatchedProxy = request.spec.hasUnwatchedProxy && request.spec.proxied?.includes(cluster);
-  const hasKnownProxies = clusterSpec.proxyClusters?.length || hasUnwatchedProxy;
-  const proxies = listLinkedProxies([current]);
-  // An unreadable list could hide an OBProxy that nobody approved. If the form could not read it either, the
-  // approvers were warned, and waiting for it might never end.
-  if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies) {
-    throw new UnknownFactError({ cause: { code: 'proxies-unreported', ocp, cluster }, ocp });
+  if (addedHosts.length > 0) {
+    return { cause: { code: 'hosts-added', cluster: getClusterKey(clusterSpec), hosts: addedHosts } };
   }
-  // Moveout would not watch an OBProxy that the request has not recorded.
-  const isApproved = (name: string) => clusterSpec.proxyClusters?.includes(name) ?? hasKnownProxies;
-  if (proxies !== undefined && !proxies.every(isApproved)) {
-    return { cause: { code: 'proxy-linked', cluster } };
-  }
-  // Primary and standby may have changed roles since the approval.
-  const stage = { kind: 'before-move-out', clusterCount: migration.clusterSpecs.length } as const;
-  const precheck = readPrecheck(context, 'target', { ...clusterSpec, type }, stage);
+  const proxyBlocker = findProxyBlocker(context, clusterSpec, current);
+  if (proxyBlocker !== undefined) return proxyBlocker;
+
+  // The target's precheck gets the current role, because primary and standby may have switched since the approval.
+  const stage: PrecheckStage = {
+    kind: 'before-move-out',
+    clusterCount: context.migration.clusterSpecs.length,
+  };
+  const precheck = readPrecheck(context, 'target', { ...clusterSpec, type: current.type }, stage);
   return 'failure' in precheck ? precheck.failure : undefined;
 }
 
-/** Returns the keys of all clusters in move-out order, according to their current roles. */
-function orderStandbysFirst({ clusters }: Migration, checked: readonly CheckedCluster[]): string[] {
-  const inSource = checked.map(({ facts }) => facts.cluster);
-  const sorted = sortBy(inSource, ({ type }) => Number(type !== 'STANDBY')).map(getClusterKey);
-  return [...clusters.filter((key) => !sorted.includes(key)), ...sorted];
+/**
+ * Blocks a cluster that uses an OBProxy that the approvers did not see, and that Moveout would therefore not watch.
+ *
+ * @throws {UnknownFactError} If the cluster had no OBProxy at the approval, and its OBProxies cannot be read now.
+ */
+function findProxyBlocker(
+  { request: { spec } }: PlannerContext,
+  clusterSpec: ClusterSpec,
+  current: Cluster,
+): Failure | undefined {
+  const cluster = getClusterKey(clusterSpec);
+  // Each of these is `undefined` if the OBProxies could not be read at that time.
+  const approvedNames = clusterSpec.proxyClusters;
+  const currentNames = listLinkedProxies([current]);
+
+  // A request can approve an OBProxy without naming it, as those of version 4 did. `proxied` alone does not show that,
+  // because it has every cluster whose proxyro password was supplied.
+  const hasUnnamedProxy = spec.hasUnwatchedProxy && spec.proxied?.includes(cluster);
+  const hasNamedProxy = approvedNames !== undefined && approvedNames.length > 0;
+  const hasApprovedProxy = hasNamedProxy || hasUnnamedProxy;
+
+  if (currentNames === undefined) {
+    // If the form could not read the list either, the approvers were warned, and waiting for it might never end.
+    if (approvedNames === undefined || hasApprovedProxy) return undefined;
+
+    // The approvers saw no OBProxy, and the unreadable list could hide a new one.
+    const { ocp } = current;
+    throw new UnknownFactError({ cause: { code: 'proxies-unreported', ocp, cluster }, ocp });
+  }
+
+  // Without recorded names, the approval of an unnamed OBProxy covers any.
+  const isApproved = (name: string) =>
+    approvedNames === undefined ? hasUnnamedProxy : approvedNames.includes(name);
+  return currentNames.every(isApproved) ? undefined : { cause: { code: 'proxy-linked', cluster } };
 }
 
-/** Returns the result of an OCP's precheck with the request's secrets. */
+/** Returns the keys of all clusters in move-out order: those that have already left, the standbys, and the primary. */
+function orderStandbysFirst({ clusters }: Migration, checkedClusters: readonly CheckedCluster[]): string[] {
+  const inSource = checkedClusters.map(({ facts }) => facts.cluster);
+  const keysInSource = sortBy(inSource, ({ type }) => (type === 'STANDBY' ? 0 : 1)).map(getClusterKey);
+  const departedKeys = clusters.filter((key) => !keysInSource.includes(key));
+  return [...departedKeys, ...keysInSource];
+}
+
+/** Returns the result of an OCP's precheck with the request's secrets: the takeover's parameters, or why it would fail. */
 export function readPrecheck(
   { request, snapshot }: PlannerContext,
   role: OcpRole,
   clusterSpec: ClusterSpec,
   stage: PrecheckStage,
-) {
-  const [ocp, id] = [getOcpName(request.spec, role), `${getClusterKey(clusterSpec)} ${stage.kind}`];
-  return read(snapshot, { kind: 'precheck', ocp, id, request, clusterSpec, stage });
+): QueryResult<'precheck'> {
+  const ocpName = getOcpName(request.spec, role);
+  // The ID tells the prechecks of different clusters and stages apart in the snapshot.
+  const id = `${getClusterKey(clusterSpec)} ${stage.kind}`;
+  return read(snapshot, { kind: 'precheck', ocp: ocpName, id, request, clusterSpec, stage });
 }

@@ -11,7 +11,7 @@ import { type Plan, type PlannerContext, planNewAttempt, store } from './plan.ts
 import { runPreparationChecks } from './preparation.ts';
 
 /**
- * Plans the move-out of the OBProxies that must leave before a migration that is due.
+ * Asks a user to move out the OBProxies that must leave the source before this migration starts, and waits for that.
  *
  * @returns `undefined` once the source has none of them.
  * @throws {UnknownFactError} If the source's lists, or something that a check needs, cannot be read.
@@ -21,27 +21,31 @@ export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
   const group = getGroup(context);
   const proxies = listProxiesInSource(context, group);
 
-  // Waiting reads only lists. `planProxyDeadline` limits it.
+  // If Moveout has already asked, it only polls the source's lists, until `planProxyDeadline` ends the wait.
   if (request.proxyWait?.migration === index) {
     if (proxies.length === 0) return store({ type: 'proxies-left' });
     return { waitMs: timeouts.stalledPollMs, memory: { delay: undefined } };
   }
   if (proxies.length === 0) return undefined;
 
-  // An OBProxy can be taken over only after all of its clusters, so Moveout asks only if every one of them can follow.
+  // An OBProxy can be taken over only after all of its clusters, so Moveout asks only if every one of them can follow:
+  // no other migration may be in the way, and all those of the group must pass their checks now.
   const obstacle = findObstacle(context, group);
   if (obstacle !== undefined) return planAfterObstacle(context, obstacle, proxies);
-  const blocking = planGroupChecks(context, group);
-  if (blocking !== undefined) return blocking;
+  const blockingPlan = planGroupChecks(context, group);
+  if (blockingPlan !== undefined) return blockingPlan;
 
+  // Ask for the move-out, and say until when the migration can still start.
   const until = getLatestStartTime(request, wallClock, calendar).toISOString();
   return store({ type: 'proxy-move-out-requested', proxies, migrations: group.migrations, until });
 }
 
 /**
  * Stalls a migration that has already moved a standby out, if the source has an OBProxy that must leave before the
- * next cluster. Someone may have taken it back, for example. With the standby in no OCP, this is not a planned wait.
+ * next cluster. Someone may have taken that OBProxy back, for example. Moveout does not simply ask and wait as it does
+ * before the first move-out, because the standby is unmanaged by now.
  *
+ * @param cluster The key of the cluster that is to move out next.
  * @returns `undefined` if the source has no such OBProxy.
  * @throws {UnknownFactError} If the source's lists cannot be read.
  */
@@ -61,17 +65,19 @@ export function planProxyStall(
 }
 
 /**
- * Ends a wait for OBProxies that has lasted as long as a migration can be blocked.
+ * Gives up a migration whose OBProxies no one has moved out in time. The limit is that for a blocked migration.
  *
- * @returns `undefined` if this migration has no such wait.
+ * @returns `undefined` if this migration is not waiting for OBProxies, or still has time.
  * @throws {UnknownFactError} If the source's lists cannot be read.
  */
 export function planProxyDeadline(context: PlannerContext): Plan | undefined {
   const { proxyWait, spec } = context.request;
   if (proxyWait?.migration !== context.index) return undefined;
-  if (context.wallClock.getTime() - Date.parse(proxyWait.since) < MAX_START_DELAY_MS) return undefined;
+  const waitedMs = context.wallClock.getTime() - Date.parse(proxyWait.since);
+  if (waitedMs < MAX_START_DELAY_MS) return undefined;
 
-  // They may have left since the last poll. Giving up then would keep them out, with a cluster still in the source.
+  // The OBProxies may have left since the last poll. Giving up then would leave them in no OCP, and their cluster in
+  // the source.
   const proxies = listProxiesInSource(context, getGroup(context));
   if (proxies.length === 0) return store({ type: 'proxies-left' });
 
@@ -104,12 +110,15 @@ function getGroup({ request: { migrations, spec }, index }: PlannerContext): Pro
   );
 }
 
-/** Finds another migration that keeps Moveout from asking for this group's move-out. */
+/** Finds another migration that keeps Moveout from asking for the move-out of this group's OBProxies. */
 function findObstacle({ request, index }: PlannerContext, group: ProxyGroup): Migration | undefined {
   return request.migrations.find((other, otherIndex) => {
     if (otherIndex === index) return false;
 
+    // A migration that itself only waits for another one does not count, or the two would block each other forever.
     const isBlocked = isPending(other) && other.stallReason !== undefined && !isBlockedByGroup(other);
+
+    // Within the group, every migration must be able to follow the OBProxies.
     if (group.migrations.includes(otherIndex)) return isBlocked || other.outcome === 'not-migrated';
 
     // The previous group's OBProxies may be in no OCP, so no more move out while that group is blocked.
@@ -121,6 +130,7 @@ function isBlockedByGroup({ stallReason, history }: Migration): boolean {
   return stallReason === 'blocked' && history.stall?.failure?.cause?.code === 'proxy-group-blocked';
 }
 
+/** Blocks or ends a migration whose OBProxies cannot move out because of another migration, the `obstacle`. */
 function planAfterObstacle(
   { migration }: PlannerContext,
   obstacle: Migration,
@@ -132,6 +142,7 @@ function planAfterObstacle(
     return store({ type: 'ended', outcome: 'not-migrated', reason });
   }
 
+  // Otherwise this migration is blocked. The reason names the other one by its primary, which is its last cluster.
   const primary = obstacle.clusters.at(-1) ?? '';
   const failure: Failure = { cause: { code: 'proxy-group-blocked', cluster: primary, proxies } };
   return store({ type: 'stalled', reason: 'blocked', failure });
@@ -140,14 +151,15 @@ function planAfterObstacle(
 /** Blocks the first migration of a group that fails its checks; `undefined` if all of them pass. */
 function planGroupChecks(context: PlannerContext, group: ProxyGroup): Plan | undefined {
   for (const index of group.migrations) {
+    // Of the other migrations, only those that have yet to start need the checks.
     const migration = getMigration(context.request, index);
     if (index !== context.index && !isPending(migration)) continue;
 
-    const checked = runPreparationChecks({ ...context, index, migration });
-    if (!('failure' in checked)) continue;
+    const checks = runPreparationChecks({ ...context, index, migration });
+    if (checks.kind === 'passed') continue;
 
     // The failure is stored with the migration that has it, so that its turn does not repeat a failed login.
-    const event = { type: 'stalled', reason: 'blocked', failure: checked.failure } as const;
+    const event = { type: 'stalled', reason: 'blocked', failure: checks.failure } as const;
     return { commands: [{ kind: 'store', events: [event], migration: index }] };
   }
   return undefined;

@@ -1,5 +1,6 @@
 /** Asks the classifier what each OCP reports about a migration's clusters, and draws conclusions from that. */
 
+import { uniq } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey, hasStableStatus } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
@@ -17,59 +18,72 @@ import { deriveIfKnown, read, readEach } from '../observation/snapshot.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { PlannerContext } from './plan.ts';
 
-/** Limits the wait for an OCP that need not respond, because it may be decommissioned, and for any while a user waits. */
+/**
+ * Describes how to read from an OCP. The wait for its response is limited while a user is waiting, and for an OCP that
+ * the migration does not require, which may have been decommissioned.
+ */
 export function toReadSource(
   { isForAction, timeouts }: PlannerContext,
-  ocp: string,
-  isRequired: boolean,
+  ocpName: string,
+  { isRequired }: { readonly isRequired: boolean },
 ): ReadSource {
-  return { ocp, timeoutMs: isRequired && !isForAction ? undefined : timeouts.ocpResponseMs };
+  const isWaitLimited = isForAction || !isRequired;
+  return { ocp: ocpName, timeoutMs: isWaitLimited ? timeouts.ocpResponseMs : undefined };
 }
 
-/** Returns the reports of the source and the target about each cluster. */
+/** Returns one report for each cluster from the source, followed by one for each from the target, if there is one. */
 export function askSourceAndTarget(context: PlannerContext): PresenceReport[] {
   const { request, migration, snapshot } = context;
-  const roles = request.spec.target === undefined ? (['source'] as const) : (['source', 'target'] as const);
-  return readEach(roles, (role) => {
-    const ocp = getOcpName(request.spec, role);
-    const source = toReadSource(context, ocp, isOcpRequired(migration, role));
+  const roles: OcpRole[] = request.spec.target === undefined ? ['source'] : ['source', 'target'];
+
+  // `readEach` works like `map`, but asks for all missing reads together, so that the OCPs are read in parallel.
+  const reportsByRole = readEach(roles, (role) => {
+    const ocpName = getOcpName(request.spec, role);
+    const readSource = toReadSource(context, ocpName, { isRequired: isOcpRequired(migration, role) });
+
     return readEach(migration.clusterSpecs, (clusterSpec) => {
       const key = getClusterKey(clusterSpec);
-      const presence = classifyPresence(
-        snapshot,
-        source,
-        clusterSpec,
-        getExpectation(context, source, key, role),
-      );
-      return { ocp, role, key, presence };
+      const expectation = getExpectation(context, readSource, key, role);
+      const presence = classifyPresence(snapshot, readSource, clusterSpec, expectation);
+      return { ocp: ocpName, role, key, presence };
     });
-  }).flat();
+  });
+  return reportsByRole.flat();
 }
 
+/** Tells the classifier what Moveout expects of the source or the target, so that it knows which responses to doubt. */
 function getExpectation(
   context: PlannerContext,
-  source: ReadSource,
+  readSource: ReadSource,
   key: string,
   role: OcpRole,
 ): Expectation {
   const { migration } = context;
   const { operation, knownLocations, history } = migration;
   const isOperating = operation.intent?.ocp === role;
-  const isDone = isOperating && operation.kind === 'succeeded' && operation.intent.cluster === key;
-  const isHere = isDone ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
-  const otherwise = role === 'target' && canTrustTargetHosts(context, source, key) ? 'elsewhere' : 'released';
+
+  // The cluster is expected at its recorded location, unless a task that has just succeeded has moved it in or out.
+  const hasJustMoved = isOperating && operation.kind === 'succeeded' && operation.intent.cluster === key;
+  const isExpectedHere = hasJustMoved ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
+
+  // An OCP that should not have the cluster may still have hosts that name it. With `elsewhere`, such a host suggests
+  // that the OCP has the cluster after all. With `released`, it is ignored as a leftover.
+  const areHostsTrusted = role === 'target' && canTrustTargetHosts(context, readSource, key);
+  const locationIfAbsent = areHostsTrusted ? 'elsewhere' : 'released';
+
   return {
-    location: isHere ? 'here' : otherwise,
+    location: isExpectedHere ? 'here' : locationIfAbsent,
     isOperating,
     mayBeHidden: shouldListCluster(migration, key, role),
-    // Only the target needs the ID, because the source still lists the servers that the spec names.
+    // Only the target needs the ID. In the source, the cluster is recognized by the servers that the spec names.
     id: role === 'target' ? history.ids[key]?.target : undefined,
   };
 }
 
 /**
- * Whether the target's hosts may reveal a takeover that its cluster list hides. Otherwise they prove nothing: they
- * may still name the cluster after a takeover was rolled back, even one of an earlier request.
+ * Whether a host in the target that names the cluster is evidence of a takeover that the cluster list hides.
+ *
+ * It is not always: a host may still name the cluster after a takeover was rolled back, even one of an earlier request.
  */
 function canTrustTargetHosts(
   { migration, snapshot }: PlannerContext,
@@ -77,32 +91,45 @@ function canTrustTargetHosts(
   key: string,
 ): boolean {
   const { operation, history, stallReason, destination } = migration;
+
+  // While Moveout follows a task in the target, the hosts count unless that task is known to be rolled back.
   if (operation.kind === 'task' && operation.intent.ocp === 'target') {
     const task = deriveIfKnown(() => read(snapshot, { kind: 'task', ...target, id: operation.id }));
     return task?.state !== 'rolled-back';
   }
+
+  // Before the cluster has left the source, or after an earlier takeover in the target, such a host may be a leftover.
   const hasHadTakeover = history.ids[key]?.target !== undefined;
+  if (!mayHaveLeftSource(migration) || hasHadTakeover) return false;
+
   // On the way to the target, outdated hosts would hold up the takeover. Ignoring them is safe, because the
   // target's precheck rejects a cluster that it already has.
   const isOnItsWay = stallReason === undefined && destination === 'target';
-  return mayHaveLeftSource(migration) && !hasHadTakeover && !isOnItsWay;
+  return !isOnItsWay;
 }
 
-/** Asks the OCPs outside the request, including any that was removed from the settings after a sighting. */
+/** Returns what each OCP other than the source and the target reports about each of these clusters. */
 export function askThirdOcps(
   context: PlannerContext,
   clusterSpecs: readonly ClusterSpec[],
 ): PresenceReport[] {
   const { request, migration, snapshot, ocpNames } = context;
-  const names = new Set([...ocpNames, ...(migration.sightings ?? []).map(({ ocp }) => ocp)]);
-  const thirdOcps = [...names].filter((ocp) => ocp !== request.spec.source && ocp !== request.spec.target);
-  return readEach(thirdOcps, (ocp) =>
-    readEach(clusterSpecs, (clusterSpec) => {
-      const source = toReadSource(context, ocp, false);
-      const presence = classifyPresence(snapshot, source, clusterSpec, { location: 'elsewhere' });
-      return { ocp, key: getClusterKey(clusterSpec), presence };
-    }),
-  ).flat();
+
+  // An OCP that was seen with a cluster is asked even if it has since been removed from the settings. It then counts
+  // as unreachable, so its sighting still holds up the takeover.
+  const sightedOcpNames = (migration.sightings ?? []).map(({ ocp }) => ocp);
+  const thirdOcpNames = uniq([...ocpNames, ...sightedOcpNames]).filter(
+    (ocpName) => ocpName !== request.spec.source && ocpName !== request.spec.target,
+  );
+
+  const reportsByOcp = readEach(thirdOcpNames, (ocpName) => {
+    const readSource = toReadSource(context, ocpName, { isRequired: false });
+    return readEach(clusterSpecs, (clusterSpec) => {
+      const presence = classifyPresence(snapshot, readSource, clusterSpec, { location: 'elsewhere' });
+      return { ocp: ocpName, key: getClusterKey(clusterSpec), presence };
+    });
+  });
+  return reportsByOcp.flat();
 }
 
 /** Returns where the cluster with this key is, going by the reports. */
@@ -112,26 +139,34 @@ export function resolveReports(
   key: string,
 ): ClusterLocation {
   const clusterReports = reports.filter((report) => report.key === key);
-  // An OCP that shows a trace of the cluster may manage it. Treating it as decommissioned would allow a second manager.
+
+  // If the source or the target shows an inconclusive trace of the cluster, it may manage it. Continuing without that
+  // OCP could give the cluster a second manager, so the location is unknown unless an operator has waived the OCP.
   const isDoubtful = ({ ocp, role, presence }: PresenceReport) =>
     role !== undefined &&
     presence.kind === 'unknown' &&
     mayHaveCluster(presence) &&
     !migration.waivedOcps?.includes(ocp);
   if (clusterReports.some(isDoubtful)) return 'unknown';
-  const isManagedBy = (role: OcpRole) => {
+
+  function isManagedBy(role: OcpRole): boolean | undefined {
     const report = clusterReports.find((candidate) => candidate.role === role);
     return report !== undefined && isManaging(report.presence);
-  };
-  // After a move-out, the source may still list the entry that it removed, which would pass for a managed cluster.
-  const isLagging = hasJustMovedOut(migration, key) && isResultListed(migration, clusterReports) === true;
+  }
+
+  // Right after a move-out, the source may still list the entry that it has removed. Its report then counts as unknown.
+  const isSourceLagging =
+    hasJustMovedOut(migration, key) && isOperationClusterListed(migration, clusterReports) === true;
+
+  // A third OCP does not count if the request has no target, because a takeover elsewhere is then intended.
+  const isInThirdOcp = clusterReports.some(
+    ({ role, presence }) => role === undefined && isManaging(presence),
+  );
+
   return resolveLocation(migration, key, {
-    source: isLagging ? undefined : isManagedBy('source'),
+    source: isSourceLagging ? undefined : isManagedBy('source'),
     target: isManagedBy('target'),
-    // Without a target, a takeover elsewhere is what the requester intends.
-    other:
-      migration.destination !== 'none' &&
-      clusterReports.some(({ role, presence }) => role === undefined && isManaging(presence)),
+    other: isInThirdOcp && migration.destination !== 'none',
   });
 }
 
@@ -142,57 +177,75 @@ export function hasJustMovedOut({ operation }: Migration, key: string): boolean 
   );
 }
 
-/** Returns {@link Observation.isListed}. */
-export function isResultListed(
+/**
+ * Whether the OCP of the open operation lists that operation's cluster. A takeover is confirmed once it does, and a
+ * move-out once it does not.
+ *
+ * @returns `undefined` if that is unknown, or no operation is open.
+ */
+export function isOperationClusterListed(
   { operation, history }: Migration,
   reports: readonly PresenceReport[],
 ): boolean | undefined {
   if (operation.kind === 'none') return undefined;
-  const { kind, cluster, ocp } = operation.intent;
-  const presence = reports.find(({ key, role }) => key === cluster && role === ocp)?.presence;
-  const isManaged = presence && isManaging(presence);
-  if (presence?.entry === undefined || !isManaged) return isManaged;
+  const { kind, cluster, ocp: role } = operation.intent;
+  const presence = reports.find((report) => report.key === cluster && report.role === role)?.presence;
+  if (presence === undefined) return undefined;
+
+  // Only an OCP that manages the cluster needs a closer look at its entry.
+  const isManaged = isManaging(presence);
+  if (!isManaged || presence.entry === undefined) return isManaged;
+
   if (kind === 'takeover') {
-    // If someone is already moving the cluster out again, a wait for a stable status would never end.
+    // The cluster counts once its status is stable. If someone is already moving it out again, that would never happen.
     if (hasStableStatus(presence.entry) || presence.entry.status === 'MOVINGOUT') return true;
-    // While OCP is still operating on the cluster, the result of its task is not known.
+
+    // OCP is still busy with the cluster. During a task, `false` would be taken to mean that the task was rolled back.
     return operation.kind === 'task' ? undefined : false;
   }
-  // After a successful move-out, a different ID means that the cluster was taken over again. Before that, it may
-  // only mean that the OCP was reinstalled.
-  const id = operation.kind === 'succeeded' ? history.ids[cluster]?.[ocp] : undefined;
+
+  // After a successful move-out, an entry with a different ID is not the one that was moved out: someone has taken the
+  // cluster over again. Before the success, a different ID may only mean that the OCP was reinstalled.
+  const id = operation.kind === 'succeeded' ? history.ids[cluster]?.[role] : undefined;
   return id === undefined || presence.entry.id === id;
 }
 
 /**
- * Names the OCPs that have not confirmed whether they manage the clusters, and explains the first.
+ * Names the OCPs that have not confirmed whether they manage the clusters, and explains why the first one has not.
  *
- * @param contested The reports that leave a sighting unresolved.
+ * @param contested The reports of OCPs that were seen with a cluster earlier, and have not been seen without it since.
  */
 export function explainDoubts(
   migration: Migration,
   reports: readonly PresenceReport[],
   contested: readonly PresenceReport[],
-) {
-  const unknown = reports.filter(({ presence }) => presence.kind === 'unknown');
-  // OCPs that must respond are named first. One that has released the cluster may have been decommissioned.
-  const isOptional = ({ role }: PresenceReport) => role === undefined || !isOcpRequired(migration, role);
-  const doubtful = [...contested, ...sortBy(unknown, (report) => Number(isOptional(report)))];
-  const [first] = doubtful;
+): { readonly inconclusiveOcps: string[]; readonly explanation: Failure | undefined } {
+  // The OCPs that hold up the migration come first: the contested ones, and then those that must respond. Any other,
+  // such as one that has released the cluster, may simply have been decommissioned.
+  const isRequired = ({ role }: PresenceReport) => role !== undefined && isOcpRequired(migration, role);
+  const unknownReports = reports.filter(({ presence }) => presence.kind === 'unknown');
+  const doubtfulReports = [...contested, ...sortBy(unknownReports, (report) => (isRequired(report) ? 0 : 1))];
+
+  const [firstReport] = doubtfulReports;
   return {
-    inconclusiveOcps: [...new Set(doubtful.map(({ ocp }) => ocp))],
-    explanation: first && explainReport(first, contested.includes(first)),
+    inconclusiveOcps: uniq(doubtfulReports.map(({ ocp }) => ocp)),
+    explanation: firstReport && explainReport(firstReport, contested.includes(firstReport)),
   };
 }
 
+/** Says why a report leaves it open whether its OCP manages the cluster. */
 function explainReport(report: PresenceReport, isContested: boolean): Failure {
   const { ocp, key: cluster, presence } = report;
   if (presence.kind === 'arriving') return describeStatus(report);
-  const failure = presence.kind === 'unknown' ? getFailureDescription(presence.failure) : {};
-  return { ...(isContested && { cause: { code: 'sighting-unresolved', ocp, cluster } }), ...failure, ocp };
+
+  const readFailure = presence.kind === 'unknown' ? getFailureDescription(presence.failure) : {};
+  if (!isContested) return { ...readFailure, ocp };
+
+  // The unresolved sighting is the cause, unless the read has a cause of its own.
+  return { cause: { code: 'sighting-unresolved', ocp, cluster }, ...readFailure, ocp };
 }
 
-/** Returns {@link Observation.busyState}. */
+/** Describes a cluster that has just arrived in an OCP, and whose status there is not stable yet; `undefined` if none has. */
 export function findBusyState(
   { knownLocations }: Migration,
   reports: readonly PresenceReport[],
@@ -206,43 +259,54 @@ export function findBusyState(
 
 /** Returns the stable statuses, by cluster key. During an operation, OCP's status says nothing about the database. */
 export function getDatabaseStates(reports: readonly PresenceReport[]): Record<string, string> {
-  return Object.fromEntries(
-    reports.flatMap(({ key, presence: { entry } }) =>
-      entry && hasStableStatus(entry) ? [[key, entry.status]] : [],
-    ),
-  );
+  const states: Record<string, string> = {};
+  for (const { key, presence } of reports) {
+    const { entry } = presence;
+    if (entry !== undefined && hasStableStatus(entry)) states[key] = entry.status;
+  }
+  return states;
 }
 
 function describeStatus({ ocp, key, presence }: PresenceReport): Failure {
   return { cause: { code: 'cluster-busy', ocp, cluster: key, status: presence.entry?.status ?? '' }, ocp };
 }
 
-/** Finds what an aborted task has left behind. */
+/** Describes what an aborted task has left behind in an OCP, so that the migration's result can mention it. */
 export function findLeftover(reports: readonly PresenceReport[]): Failure | undefined {
+  // After an aborted move-out, the OCP still manages the cluster, but keeps showing it as moving out.
   const aborted = reports.find(
     ({ presence }) => presence.kind === 'managed' && presence.entry.status === 'MOVINGOUT',
   );
   if (aborted !== undefined) {
     return { cause: { code: 'move-out-aborted', ocp: aborted.ocp, cluster: aborted.key } };
   }
+
+  // After an aborted takeover, the OCP keeps a record of a cluster that it does not manage.
   const stale = reports.find(({ presence }) => presence.kind === 'stale-record');
-  return (
-    stale && {
-      cause: { code: 'stale-record', ocp: stale.ocp, cluster: stale.key, status: 'taking-over', proxies: [] },
-    }
-  );
+  if (stale === undefined) return undefined;
+  return {
+    cause: { code: 'stale-record', ocp: stale.ocp, cluster: stale.key, status: 'taking-over', proxies: [] },
+  };
 }
 
-/** A new ID in the source shows that a cluster has left and returned, even if Moveout saw neither. */
+/**
+ * Returns an event for each cluster that has left the source and returned without Moveout seeing either. The source
+ * then lists it under another ID than the approved one.
+ */
 export function listReturns(
   { clusterSpecs, history }: Migration,
   reports: readonly PresenceReport[],
 ): MigrationEvent[] {
-  return reports.flatMap(({ key, role, presence }) => {
-    if (role !== 'source' || presence.kind !== 'managed' || history.departed.includes(key)) return [];
-    const { id } = getClusterSpec({ clusterSpecs }, key);
-    return presence.entry.id === id ? [] : [{ type: 'cluster-returned', cluster: key }];
-  });
+  const events: MigrationEvent[] = [];
+  for (const { key, role, presence } of reports) {
+    if (role !== 'source' || presence.kind !== 'managed') continue;
+    // A cluster that is already known to have left needs no event.
+    if (history.departed.includes(key)) continue;
+
+    const approvedId = getClusterSpec({ clusterSpecs }, key).id;
+    if (presence.entry.id !== approvedId) events.push({ type: 'cluster-returned', cluster: key });
+  }
+  return events;
 }
 
 /** Lists the keys of the clusters that are missing from their recorded location. */

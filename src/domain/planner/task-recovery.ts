@@ -13,38 +13,53 @@ import type { Plan, PlannerContext } from './plan.ts';
 import { isOutdated, REFRESH, sendOnce, store } from './plan.ts';
 import { readPrecheck } from './preparation.ts';
 import { readOperationTask } from './tasks.ts';
+import type { RecoveryCall, Write } from './write.ts';
 
 /** Builds the `stalled` event for a failed task. The failure is reported even if its details cannot be read. */
 export function describeFailedTask(context: PlannerContext, { locations }: Observation): MigrationEvent {
   const { migration, snapshot, memory } = context;
-  const { operation } = migration;
+  const { operation, history } = migration;
+
+  // The observation leaves the task's details in the memory, if it could read them.
   const { task } = memory;
-  const stalled = { type: 'stalled', reason: 'task-failed' } as const;
-  if (operation.kind !== 'task' || task?.id !== operation.id) return stalled;
+  if (operation.kind !== 'task' || task?.id !== operation.id)
+    return { type: 'stalled', reason: 'task-failed' };
+
+  // Read the cluster in the task's OCP, to tell the operator which failed subtasks ran on an offline host.
   const { kind, cluster: key, ocp: role } = operation.intent;
-  const ocp = getResponsibleOcp(context);
-  const id = task.clusterId ?? migration.history.ids[key]?.[role] ?? getClusterSpec(migration, key).id;
-  const cluster = attempt(() => read(snapshot, { kind: 'cluster', ocp, id }));
-  const hosts = ('value' in cluster && cluster.value?.hosts) || [];
-  const offlineHosts = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
-  const failed = listFailedSubtasks(task);
-  const subtasks = failed.map(({ id: subtaskId, name, host = '', prohibitSkip }) => ({
-    id: subtaskId,
+  const ocpName = getResponsibleOcp(context);
+  const clusterId = task.clusterId ?? history.ids[key]?.[role] ?? getClusterSpec(migration, key).id;
+  const clusterRead = attempt(() => read(snapshot, { kind: 'cluster', ocp: ocpName, id: clusterId }));
+  const cluster = 'value' in clusterRead ? clusterRead.value : undefined;
+  const hosts = cluster?.hosts ?? [];
+  const offlineHostNames = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
+
+  const failedSubtasks = listFailedSubtasks(task);
+  const subtasks = failedSubtasks.map(({ id, name, host = '', prohibitSkip }) => ({
+    id,
     name,
-    host: host || undefined,
-    isOffline: offlineHosts.includes(host) || undefined,
-    prohibitSkip: prohibitSkip || undefined,
+    host: host === '' ? undefined : host,
+    isOffline: toFlag(offlineHostNames.includes(host)),
+    prohibitSkip: toFlag(prohibitSkip),
   }));
-  const isUnmanaged = 'value' in cluster && cluster.value === undefined && locations[key] === 'none';
+
+  // A move-out can fail after it has removed the cluster. Both the lists and a successful read of its details must
+  // show that the cluster is gone.
+  const hasNoDetails = 'value' in clusterRead && cluster === undefined;
+  const isGone = kind === 'move-out' && hasNoDetails && locations[key] === 'none';
+
+  const [firstFailed] = failedSubtasks;
   return {
-    ...stalled,
-    failure: failed[0] && readCause(context, operation, failed[0]),
-    task: {
-      prohibitRollback: task.prohibitRollback,
-      subtasks,
-      isGone: (kind === 'move-out' && isUnmanaged) || undefined,
-    },
+    type: 'stalled',
+    reason: 'task-failed',
+    failure: firstFailed && readCause(context, operation, firstFailed),
+    task: { prohibitRollback: task.prohibitRollback, subtasks, isGone: toFlag(isGone) },
   };
+}
+
+/** Converts a condition into an event's flag, which is stored only if it is set. */
+function toFlag(isSet: boolean | undefined): true | undefined {
+  return isSet ? true : undefined;
 }
 
 /** Returns the reason in a failed subtask's log, as far as it can be shown safely, and what that suggests. */
@@ -53,53 +68,66 @@ function readCause(
   { intent, id: taskId }: TaskOperation,
   subtask: Subtask,
 ): Failure {
+  // A takeover's log may contain its passwords in any form, so it is not read. The exception is the host check, which
+  // runs before the passwords are used.
   const isHostCheck = subtask.failureKind === 'host-check-failed';
-  // A takeover's log may contain its passwords in any form. The host check runs before they are used.
   if (intent.kind === 'takeover' && !isHostCheck) return {};
-  const ocp = getResponsibleOcp(context);
-  const query = { ocp, id: subtask.id, taskId, requestId: context.request.id, cluster: intent.cluster };
-  const { detail, kind } =
-    deriveIfKnown(() => read(context.snapshot, { kind: 'subtask-failure', ...query })) ?? {};
+
+  // An unreadable log only leaves the failure without its detail.
+  const loggedFailure = deriveIfKnown(() =>
+    read(context.snapshot, {
+      kind: 'subtask-failure',
+      ocp: getResponsibleOcp(context),
+      id: subtask.id,
+      taskId,
+      requestId: context.request.id,
+      cluster: intent.cluster,
+    }),
+  );
+  const detail = loggedFailure?.detail;
   if (!isHostCheck) return { detail };
+
   // The host check fails for many reasons, so the clocks are blamed only if its log names them.
-  return { detail, kind: kind === 'clock-skew' ? kind : 'host-check-failed', certainty: 'probable' };
+  const kind = loggedFailure?.kind === 'clock-skew' ? 'clock-skew' : 'host-check-failed';
+  return { detail, kind, certainty: 'probable' };
 }
 
-/** Plans the pending recovery action. It is sent at most once. */
+/** Plans the call that retries, skips or rolls back a failed task, as an operator has chosen. It is sent at most once. */
 export function planTaskRecovery(context: PlannerContext): Plan {
   const { migration, timeouts, monotonicMs } = context;
-  const { operation, destination } = migration;
+  const { operation, destination, history } = migration;
   if (operation.kind !== 'task') throw new Error('Cannot recover a task: the operation has none.');
+  const { intent, pendingAction, skip } = operation;
+
+  // Which call carries out the operator's choice depends on the task's current state.
   const task = readOperationTask(context, operation) ?? readListedTask(context, operation);
   if (task === undefined) return { waitMs: timeouts.taskPollMs };
-  const { intent, pendingAction, skip } = operation;
-  const action = chooseAction(task, operation);
-  const sent = { type: 'task-recovery-sent' } as const;
-  const failure =
-    action === 'abort' && destination === 'source' ? findReturnBlocker(context, intent) : undefined;
+  const action = chooseRecoveryCall(task, operation);
+
+  // Aborting a takeover is irreversible, so the source's precheck must first confirm that it can take the cluster back.
+  // That can be slow, and nothing is decided on reads that have become outdated.
+  const needsPrecheck = action === 'abort' && destination === 'source';
+  const failure = needsPrecheck ? findReturnBlocker(context, intent) : undefined;
   if (isOutdated(context)) return REFRESH;
+
+  // If the precheck has failed, this event only uses up the operator's choice, and the migration stalls again.
+  const sentEvent: MigrationEvent = { type: 'task-recovery-sent' };
   if (failure !== undefined) {
-    return store(sent, {
-      type: 'stalled',
-      reason: 'task-failed',
-      failure,
-      task: migration.history.stall?.task,
-    });
+    return store(sentEvent, { type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task });
   }
+
+  // Of the subtasks that the operator chose to skip, only those that are still failed are skipped.
   const failedIds = listFailedSubtasks(task).map(({ id }) => id);
   const subtaskIds = skip?.filter((id) => failedIds.includes(id)) ?? [];
-  const ocp = getResponsibleOcp(context);
-  return {
-    commands: sendOnce(
-      sent,
-      { kind: 'recover-task', ocp, action, taskId: task.id, subtaskIds },
-      { type: 'operation-deferred', pendingAction, skip: skip && [...skip] },
-    ),
-    memory: { recoverySentAt: monotonicMs },
-  };
+  const ocpName = getResponsibleOcp(context);
+  const write: Write = { kind: 'recover-task', ocp: ocpName, action, taskId: task.id, subtaskIds };
+
+  // If the call cannot be sent, the deferral restores the operator's choice.
+  const deferral: MigrationEvent = { type: 'operation-deferred', pendingAction, skip: skip && [...skip] };
+  return { commands: sendOnce(sentEvent, write, deferral), memory: { recoverySentAt: monotonicMs } };
 }
 
-/** OCP may list a task whose details Moveout cannot read. That is enough to retry it or roll it back. */
+/** Finds a task in its cluster's task list. OCP may list one without showing its details, which is enough to recover it. */
 function readListedTask(context: PlannerContext, { intent, id }: TaskOperation): Task | undefined {
   const clusterId = context.migration.history.ids[intent.cluster]?.[intent.ocp];
   if (clusterId === undefined) return undefined;
@@ -107,18 +135,24 @@ function readListedTask(context: PlannerContext, { intent, id }: TaskOperation):
   return tasks.find((task) => task.id === id);
 }
 
-function chooseAction(task: Task, { pendingAction, skip = [], intent }: TaskOperation) {
+/** Translates the operator's choice, which is to retry or to roll back, into the call that OCP allows for this task. */
+function chooseRecoveryCall(task: Task, { pendingAction, skip = [], intent }: TaskOperation): RecoveryCall {
   if (pendingAction === 'retry') return skip.length === 0 ? 'retry' : 'skip';
+
   // A rollback that has failed can only be retried.
   if (task.isRollback) return 'retry';
+
+  // A takeover whose rollback OCP prohibits is aborted instead. A move-out is never aborted.
   return task.prohibitRollback && intent.kind === 'takeover' ? 'abort' : 'roll-back';
 }
 
-/** Aborting a takeover is irreversible, so the source must first confirm that it can take the cluster back. */
+/** Finds why the source could not take a cluster back. A precheck that cannot be run counts as a reason too. */
 function findReturnBlocker(context: PlannerContext, { cluster }: Operation): Failure | undefined {
   const clusterSpec = getClusterSpec(context.migration, cluster);
   const result = attempt(() => readPrecheck(context, 'source', clusterSpec, { kind: 'before-abort' }));
-  const precheck = 'value' in result ? result.value : result;
+  if ('failure' in result) return result.failure;
+
+  const precheck = result.value;
   return 'failure' in precheck ? precheck.failure : undefined;
 }
 

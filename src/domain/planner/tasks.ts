@@ -24,19 +24,24 @@ import { toReadSource } from './reports.ts';
  */
 export function readOperationTask(context: PlannerContext, { intent, id }: TaskOperation): Task | undefined {
   const { migration, snapshot } = context;
-  const source = toReadSource(context, getResponsibleOcp(context), true);
-  const task = read(snapshot, { kind: 'task', ...source, id });
+  const readSource = toReadSource(context, getResponsibleOcp(context), { isRequired: true });
+  const task = read(snapshot, { kind: 'task', ...readSource, id });
   return task && toOperationTask(migration, intent, task);
 }
 
-/** Names the hosts of a task's subtasks. Returns `undefined` for another cluster's task: OCP reuses IDs after a reinstall. */
+/**
+ * Returns an operation's task with host names in place of its subtasks' addresses.
+ *
+ * @returns `undefined` if the task belongs to another cluster, which happens because a reinstalled OCP reuses its IDs.
+ */
 export function toOperationTask(
   migration: Migration,
-  { cluster, ocp }: Operation,
+  { cluster, ocp: role }: Operation,
   task: Task,
 ): Task | undefined {
-  const clusterId = migration.history.ids[cluster]?.[ocp];
+  const clusterId = migration.history.ids[cluster]?.[role];
   if (clusterId !== undefined && !mayBelongToCluster(task, clusterId)) return undefined;
+
   const hosts = listSpecHosts(getClusterSpec(migration, cluster));
   const subtasks = task.subtasks.map((subtask) => {
     const host = hosts.find(({ address }) => address === subtask.host);
@@ -45,62 +50,73 @@ export function toOperationTask(
   return { ...task, subtasks };
 }
 
-/** Converts the task of an open operation for the table; `undefined` if OCP reports an unknown state. */
+/** Converts the task of an open operation for the transition table; `undefined` if OCP reports an unknown state. */
 export function toObservedTask(
-  { memory, timeouts, snapshot }: PlannerContext,
+  { memory: { recoverySentAt }, timeouts, snapshot }: PlannerContext,
   { id, intent, pendingAction }: TaskOperation,
-  task: Task,
+  { state, isRollback }: Task,
 ): ObservedTask | undefined {
-  const state = task.state === 'aborted' ? 'rolled-back' : task.state;
   if (state === 'unknown') return undefined;
+  if (state === 'aborted') return { id, intent, kind: 'rolled-back' };
+  if (state === 'running' && isRollback) return { id, intent, kind: 'rolling-back' };
+
   // Right after a recovery action, OCP may still report the task as failed, which would stall the migration again.
-  const { recoverySentAt = Number.NEGATIVE_INFINITY } = memory;
-  const isLagging =
-    pendingAction === undefined && snapshot.startedAt - recoverySentAt < timeouts.recoveryGraceMs;
-  if (state === 'failed' && isLagging) return { id, intent, kind: 'running' };
-  return { id, intent, kind: state === 'running' && task.isRollback ? 'rolling-back' : state };
+  // So it counts as running for a while, unless an operator's choice is still waiting to be sent.
+  const wasJustRecovered =
+    recoverySentAt !== undefined && snapshot.startedAt - recoverySentAt < timeouts.recoveryGraceMs;
+  if (state === 'failed' && wasJustRecovered && pendingAction === undefined) {
+    return { id, intent, kind: 'running' };
+  }
+
+  return { id, intent, kind: state };
 }
 
-/** Finds a running task that cannot be that of the open operation. */
+/** Finds a task that someone is running in a console. The OCP of the open operation is skipped, as its task may be Moveout's. */
 export function findConsoleTask(
   { operation }: Migration,
   reports: readonly PresenceReport[],
 ): MigrationObservation['consoleTask'] {
-  return reports
-    .filter(({ role }) => role !== operation.intent?.ocp)
-    .flatMap(({ ocp, presence }) => ('task' in presence ? { ...presence.task, ocp } : []))
-    .find(({ state }) => state === 'running');
+  for (const { ocp, role, presence } of reports) {
+    if (role === operation.intent?.ocp) continue;
+    if ('task' in presence && presence.task.state === 'running') return { ...presence.task, ocp };
+  }
+  return undefined;
 }
 
-/** Returns the task with which a cluster is leaving or arriving in the source or the target. */
+/** Returns the task with which a cluster is leaving or arriving in the source or the target; `undefined` if it is not. */
 export function toListedTask({ key, role, presence }: PresenceReport): ObservedTask | undefined {
   if (role === undefined || !('task' in presence)) return undefined;
   const { task, entry } = presence;
-  const intent = {
-    kind: presence.kind === 'leaving' ? 'move-out' : 'takeover',
-    cluster: key,
-    ocp: role,
-  } as const;
-  const activeKind = task.isRollback ? 'rolling-back' : 'running';
-  return { id: task.id, clusterId: entry.id, intent, kind: task.state === 'failed' ? 'failed' : activeKind };
+  const operationKind = presence.kind === 'leaving' ? 'move-out' : 'takeover';
+  const intent: Operation = { kind: operationKind, cluster: key, ocp: role };
+
+  let kind: ObservedTask['kind'] = task.isRollback ? 'rolling-back' : 'running';
+  if (task.state === 'failed') kind = 'failed';
+  return { id: task.id, clusterId: entry.id, intent, kind };
 }
 
-/** Selects the task that matters to the migration. During an operation, only a newer task for that operation counts. */
+/** Selects the task that the migration follows, from those that the source and the target show for its clusters. */
 export function selectTask(
   migration: Migration,
   locations: ClusterLocations,
   tasks: readonly ObservedTask[],
 ): ObservedTask | undefined {
   const { operation, history } = migration;
-  // Before the first move-out, adopting someone else's task would bypass the preflight checks, which block on it.
+
+  // Without an open operation, a task is someone else's. It is adopted only once a cluster may have left the source.
+  // Before that, adopting it would bypass the preflight checks, which block on such a task.
   if (operation.kind === 'none') {
     return mayHaveLeftSource(migration) ? findRelevantTask(migration, locations, tasks) : undefined;
   }
+
+  // The operation's task has finished, and only the cluster list has yet to confirm that.
   if (operation.kind === 'succeeded') return undefined;
-  const { kind, cluster, ocp } = operation.intent;
+
+  // The operation's own task does the same thing in the same OCP, and is newer than any that existed before the call.
+  const { kind, cluster, ocp: role } = operation.intent;
   return tasks.find(
     ({ id, intent }) =>
-      id > history.lastTaskId && intent.kind === kind && intent.cluster === cluster && intent.ocp === ocp,
+      id > history.lastTaskId && intent.kind === kind && intent.cluster === cluster && intent.ocp === role,
   );
 }
 

@@ -23,34 +23,44 @@ export type Lane = 'active' | 'blocked' | 'waiting';
 
 type Schedule = Pick<PlannerContext, 'request' | 'index' | 'wallClock' | 'calendar'>;
 
-/** Returns the start time of the next migration to start; `undefined` for any other. */
+/**
+ * Returns when a migration may start, if it is the next one; `undefined` for any other. `never` means that it has
+ * missed its start.
+ */
 function findStartTime({ request, index, wallClock, calendar }: Schedule): Date | 'never' | undefined {
   const isNext = isPending(getMigration(request, index)) && selectNextMigration(request) === index;
   return isNext ? getNextStartTime(request, wallClock, calendar) : undefined;
 }
 
-/** Returns who works on a migration; `undefined` before the approval and after its end. */
+/** Returns the lane that works on a migration; `undefined` before the approval and after the migration's end. */
 export function findLane(context: Schedule): Lane | undefined {
   const { request, index, wallClock } = context;
   const migration = getMigration(request, index);
   if (!isUnfinished(migration) || !request.isApproved) return undefined;
+
+  // A migration that has missed its start gets its turn too, in which it is ended.
   const startTime = findStartTime(context);
   const hasTurn = startTime === 'never' || (startTime !== undefined && startTime <= wallClock);
   if (hasTurn || isInProgress(migration)) return 'active';
+
   return migration.stallReason === undefined ? 'waiting' : 'blocked';
 }
 
-/** Returns how long until one of a lane's migrations is due. All are then observed together, so that they share the reads. */
+/**
+ * Returns the milliseconds until the first of a lane's migrations is due, or infinity if the lane has none. All of them
+ * are then observed together, so that they share the reads.
+ */
 export function getTimeUntilWatch(
   context: Omit<Schedule, 'index'> & { readonly monotonicMs: number },
   lane: Lane,
   memory: Memory,
 ): number {
-  const { monotonicMs } = context;
-  const waitTimes = context.request.migrations.flatMap((_, index) =>
-    findLane({ ...context, index }) === lane ? (memory[index]?.dueAt ?? monotonicMs) - monotonicMs : [],
-  );
-  return Math.min(...waitTimes);
+  const { request, monotonicMs } = context;
+  const indexes = [...request.migrations.keys()].filter((index) => findLane({ ...context, index }) === lane);
+
+  // A migration that has not been observed yet is due at once.
+  const dueTimes = indexes.map((index) => memory[index]?.dueAt ?? monotonicMs);
+  return Math.min(...dueTimes) - monotonicMs;
 }
 
 /** Announces the start time of the next migration and waits for it. For any other migration, nothing is due. */
@@ -66,33 +76,59 @@ export function planSchedule(context: PlannerContext): Plan {
 /**
  * Ends a migration that can no longer start, and keeps one waiting whose turn has not come.
  *
- * @returns `undefined` if the table decides. It always does once someone has moved a cluster in a console.
+ * @returns `undefined` if the transition table decides instead.
  */
 export function planWaiting(context: PlannerContext, observation: DetailedObservation): Plan | undefined {
-  const { migration, memory, timeouts, wallClock } = context;
+  const { migration, memory, timeouts } = context;
+
+  // Once a cluster has left the source, even through someone in a console, the migration does not wait for its turn.
   const hasMoved = Object.values(observation.locations).some(
-    (location) => !['source', 'unknown'].includes(location),
+    (location) => location !== 'source' && location !== 'unknown',
   );
   if (!isPending(migration) || hasMoved) return undefined;
+
+  // A deadline ends the migration only while the source confirms that it still has all of the clusters.
   if (canEndUnmigrated(migration, observation)) {
-    const ended = { type: 'ended', outcome: 'not-migrated' } as const;
-    if (isPastStartDeadline(migration, wallClock)) {
-      return store({ ...ended, reason: migration.history.stall?.failure });
-    }
-    const proxyDeadline = planProxyDeadline(context);
-    if (proxyDeadline !== undefined) return proxyDeadline;
-    if (findStartTime(context) === 'never') {
-      return store({ ...ended, reason: { cause: { code: 'start-missed' } } });
-    }
+    const deadlinePlan = planDeadline(context);
+    if (deadlinePlan !== undefined) return deadlinePlan;
   }
+
+  // A check has just found something wrong with an earlier cluster, and pauses the request if a second read agrees.
   if (context.isAwaitingSecondRead) return { waitMs: timeouts.stalledPollMs };
+
+  // The table handles the migration whose turn it is, and the blocked ones.
+  if (findLane(context) !== 'waiting') return undefined;
+
   // An outage does not stall a migration before its turn. But a source that lists nothing may have lost its last
-  // cluster, which would stay unmanaged without an alert.
-  const isSourceBlank = observation.reports.some(
+  // cluster, which would stay unmanaged without an alert, so the table handles that too.
+  const isSourceEmpty = observation.reports.some(
     ({ role, presence }) =>
       role === 'source' && presence.kind === 'unknown' && presence.reason === 'empty-list',
   );
-  if (findLane(context) !== 'waiting' || isSourceBlank) return undefined;
-  const waitMs = memory.surprises?.length ? timeouts.stalledPollMs : timeouts.waitingPollMs;
+  if (isSourceEmpty) return undefined;
+
+  // The migration keeps waiting. It is observed more often while something unexpected awaits its confirmation.
+  const { surprises = [] } = memory;
+  const waitMs = surprises.length > 0 ? timeouts.stalledPollMs : timeouts.waitingPollMs;
   return { waitMs, memory: { delay: undefined, backoff: undefined } };
+}
+
+/** Handles a deadline that has passed before a migration's start; `undefined` if none has. */
+function planDeadline(context: PlannerContext): Plan | undefined {
+  const { migration, wallClock } = context;
+
+  // It has been blocked for too long, so it ends with its blocker as the reason.
+  if (isPastStartDeadline(migration, wallClock)) {
+    return store({ type: 'ended', outcome: 'not-migrated', reason: migration.history.stall?.failure });
+  }
+
+  // It has waited too long for a user to move its OBProxies out.
+  const proxyPlan = planProxyDeadline(context);
+  if (proxyPlan !== undefined) return proxyPlan;
+
+  // Its scheduled start has passed, and the schedule allows no later one.
+  if (findStartTime(context) === 'never') {
+    return store({ type: 'ended', outcome: 'not-migrated', reason: { cause: { code: 'start-missed' } } });
+  }
+  return undefined;
 }

@@ -207,7 +207,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     situation: 'keeps a host that the target begins to use during the move-out',
     invariant: 'deletesOnlyApprovedIdleHosts',
     file: 'domain/planner/host-deletion.ts',
-    search: 'needsOtherOcps && ocp !== source',
+    search: 'needsOtherOcps && ocpName !== source',
     replacement: 'false',
   },
   // The takeover is sent while hz still has the hosts.
