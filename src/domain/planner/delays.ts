@@ -10,7 +10,12 @@ import { store } from './plan.ts';
 
 const MAX_BACKOFF_MS = 5 * 60_000;
 
-/** Whether a migration has been held up for long enough to stall. An unmanaged cluster is not monitored, so it has less time. */
+/**
+ * Whether a migration has been held up for long enough to stall. An unmanaged cluster is not monitored, so it has less
+ * time.
+ *
+ * @param since When the delay began, on the monotonic clock; `undefined` if there is none.
+ */
 export function hasDelayLasted(context: PlannerContext, since = context.memory.delay?.since): boolean {
   const { migration, timeouts, monotonicMs } = context;
   const limitMs = hasUnmanagedCluster(migration) ? timeouts.unmanagedStallAfterMs : timeouts.stallAfterMs;

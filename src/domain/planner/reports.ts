@@ -245,7 +245,7 @@ function explainReport(report: PresenceReport, isContested: boolean): Failure {
   return { cause: { code: 'sighting-unresolved', ocp, cluster }, ...readFailure, ocp };
 }
 
-/** Describes a cluster that has just arrived in an OCP, and whose status there is not stable yet; `undefined` if none has. */
+/** Describes a cluster that has just arrived in an OCP, and whose status there is not stable yet. */
 export function findBusyState(
   { knownLocations }: Migration,
   reports: readonly PresenceReport[],

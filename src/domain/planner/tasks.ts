@@ -71,7 +71,7 @@ export function toObservedTask(
   return { id, intent, kind: state };
 }
 
-/** Finds a task that someone is running in a console. The OCP of the open operation is skipped, as its task may be Moveout's. */
+/** Finds a task that someone is running in a console. One in the OCP of the open operation may be Moveout's own. */
 export function findConsoleTask(
   { operation }: Migration,
   reports: readonly PresenceReport[],

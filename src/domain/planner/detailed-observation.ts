@@ -1,0 +1,23 @@
+import type { MigrationEvent } from '../events/events.ts';
+import type { Observation } from '../migration/location.ts';
+import type { PresenceReport } from '../observation/sightings.ts';
+import type { MigrationMemory } from './memory.ts';
+
+/** An {@link Observation} with the details that the planner and a user's action need. */
+export interface DetailedObservation extends Observation {
+  /** What each OCP that was asked says about each cluster. */
+  readonly reports: readonly PresenceReport[];
+  /** The names of the OCPs that did not confirm whether they manage the clusters; `undefined` if none was asked. */
+  readonly inconclusiveOcps?: readonly string[];
+  /** The observation is unexpected and not yet confirmed, or someone is operating on the cluster in a console. */
+  readonly isUnconfirmed?: boolean;
+  /** What must be stored before anything else happens. */
+  readonly unstoredEvents: readonly MigrationEvent[];
+}
+
+/** An observation, and what the planner remembers of it. */
+export interface ObservationResult {
+  readonly observation: DetailedObservation;
+  /** The changes to the migration's memory. */
+  readonly memory: MigrationMemory;
+}

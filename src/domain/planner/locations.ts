@@ -1,0 +1,149 @@
+/** Combines the reports of all OCPs into the locations of a migration's clusters. */
+
+import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { ClusterLocation, ClusterLocations, MigrationEvent, Sighting } from '../events/events.ts';
+import { type Migration, mayHaveLeftSource } from '../migration/migration.ts';
+import { hasEmptyList, isManaging } from '../observation/presence.ts';
+import type { PresenceReport } from '../observation/sightings.ts';
+import { isSightingUnresolved, updateSightings } from '../observation/sightings.ts';
+import type { DetailedObservation, ObservationResult } from './detailed-observation.ts';
+import type { MigrationMemory } from './memory.ts';
+import type { PlannerContext } from './plan.ts';
+import {
+  askSourceAndTarget,
+  askThirdOcps,
+  explainDoubts,
+  findBusyState,
+  findLeftover,
+  getDatabaseStates,
+  isOperationClusterListed,
+  listMissingClusters,
+  listReturns,
+  resolveReports,
+} from './reports.ts';
+import { findConsoleTask, hasCompetingTask, selectTask, toListedTask } from './tasks.ts';
+
+/** Reads the OCPs' cluster lists, and combines them into an observation that has not been debounced yet. */
+export function locateClusters(context: PlannerContext): ObservationResult {
+  const { migration, memory, monotonicMs } = context;
+
+  // Ask the source and the target first. Their reports decide which clusters must be sought in the other OCPs.
+  const sourceAndTarget = askSourceAndTarget(context);
+  const thirdOcpReports = askThirdOcps(context, listSoughtClusters(context, sourceAndTarget));
+  const reports = [...sourceAndTarget, ...thirdOcpReports];
+
+  // Locate each cluster. An OCP that was seen with one earlier casts doubt on that until it is seen without it.
+  const { sightings, contested, events: sightingEvents } = trackSightings(context, reports);
+  const locations = resolveLocations(migration, reports, contested);
+  const { inconclusiveOcps, explanation } = explainDoubts(migration, reports, contested);
+
+  // The observation has what the transition table decides on.
+  const managedElsewhere = thirdOcpReports.filter(({ presence }) => isManaging(presence));
+  const [firstElsewhere] = managedElsewhere;
+  const tasks = sourceAndTarget.map(toListedTask).filter((task) => task !== undefined);
+  const sourceReports = reports.filter(({ role }) => role === 'source');
+  const observation: DetailedObservation = {
+    reports,
+    locations,
+    inconclusiveOcps,
+    explanation,
+    task: selectTask(migration, locations, tasks),
+    isListed: isOperationClusterListed(migration, sourceAndTarget),
+    busyState: findBusyState(migration, sourceAndTarget),
+    areAllInSource: sourceReports.every(({ presence }) => isManaging(presence)),
+    thirdOcp: firstElsewhere && { ocp: firstElsewhere.ocp, cluster: firstElsewhere.key },
+    leftover: findLeftover(sourceAndTarget),
+    isUnconfirmed: hasCompetingTask(migration, tasks),
+    unstoredEvents: [...sightingEvents, ...listReturns(migration, sourceAndTarget)],
+  };
+
+  // The memory gets what the status shows, and what the next observation builds on.
+  const memoryChanges: MigrationMemory = {
+    sightings,
+    inconclusiveOcps,
+    missingClusters: listMissingClusters(migration, sourceAndTarget),
+    thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
+    databaseStates: { ...memory.databaseStates, ...getDatabaseStates(sourceAndTarget) },
+    consoleTask: findConsoleTask(migration, sourceAndTarget),
+    locatedAt: monotonicMs,
+  };
+  return { observation, memory: memoryChanges };
+}
+
+/**
+ * Lists the clusters to look for in third OCPs.
+ *
+ * @param reports Those of the source and the target.
+ */
+function listSoughtClusters(
+  { request, migration, isForAction }: PlannerContext,
+  reports: readonly PresenceReport[],
+): readonly ClusterSpec[] {
+  // All are sought before a user's action, and after an operator has continued without a third OCP. That OCP may come
+  // back with a cluster, even if the target has it by then.
+  const { source, target } = request.spec;
+  const isThirdOcpDoubted = migration.history.doubtedOcps?.some(
+    (ocpName) => ocpName !== source && ocpName !== target,
+  );
+  if (isForAction || isThirdOcpDoubted) return migration.clusterSpecs;
+
+  // Otherwise, only those that may be in neither the source nor the target are sought.
+  return migration.clusterSpecs.filter((clusterSpec) => {
+    const location = resolveReports(migration, reports, getClusterKey(clusterSpec));
+    return location === 'none' || (location === 'unknown' && mayHaveLeftSource(migration));
+  });
+}
+
+/**
+ * Returns each cluster's location. One that no OCP lists is `unknown` instead of `none` while an OCP that was seen with
+ * it may still have it.
+ *
+ * @param contested The reports of the OCPs that were seen with a cluster, and have not been seen without it since.
+ */
+function resolveLocations(
+  migration: Migration,
+  reports: readonly PresenceReport[],
+  contested: readonly PresenceReport[],
+): ClusterLocations {
+  // There is one exception. Suppose that `payments` is recorded in a third OCP, and someone moves it out there. If it
+  // was that OCP's last cluster, the list is now empty. Doubting that list would hide that `payments` is unmanaged, so
+  // it is believed until the move is recorded. From then on, the sighting holds up a takeover again.
+  const doubts = contested.filter(({ key, presence }) => {
+    const isRecordedAsUnmanaged = migration.knownLocations[key] === 'none';
+    return isRecordedAsUnmanaged || !hasEmptyList(presence);
+  });
+
+  function locate(key: string): ClusterLocation {
+    const location = resolveReports(migration, reports, key);
+    const isDoubted = doubts.some((report) => report.key === key);
+    return location === 'none' && isDoubted ? 'unknown' : location;
+  }
+  return Object.fromEntries(migration.clusters.map((key) => [key, locate(key)]));
+}
+
+interface TrackedSightings {
+  readonly sightings: readonly Sighting[];
+  /** The event that stores the sightings; empty if they are stored already. */
+  readonly events: readonly MigrationEvent[];
+  /** The reports of the OCPs that were seen with a cluster, and have not been seen without it since. */
+  readonly contested: readonly PresenceReport[];
+}
+
+/** Updates the sightings, which say which OCPs must be seen without a cluster before its takeover. */
+export function trackSightings(
+  { migration, memory }: PlannerContext,
+  reports: readonly PresenceReport[],
+): TrackedSightings {
+  // The memory takes precedence over the events, because it may have a sighting that could not be stored yet.
+  const storedSightings = migration.sightings ?? [];
+  let sightings = memory.sightings ?? storedSightings;
+  for (const report of reports) sightings = updateSightings(migration, sightings, report);
+
+  const isStored = JSON.stringify(sightings) === JSON.stringify(storedSightings);
+  return {
+    sightings,
+    events: isStored ? [] : [{ type: 'sightings-changed', sightings }],
+    contested: reports.filter((report) => isSightingUnresolved(migration, sightings, report)),
+  };
+}
