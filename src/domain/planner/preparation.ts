@@ -34,8 +34,9 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
 
   // The preflight checks and the target's precheck must pass for every cluster.
   const checks = runPreparationChecks(context);
-  if (checks.kind === 'blocked')
+  if (checks.kind === 'blocked') {
     return store({ type: 'stalled', reason: 'blocked', failure: checks.failure });
+  }
   const { checkedClusters } = checks;
 
   // The migration starts when they pass for the first time.

@@ -22,8 +22,9 @@ export function describeFailedTask(context: PlannerContext, { locations }: Obser
 
   // The observation leaves the task's details in the memory, if it could read them.
   const { task } = memory;
-  if (operation.kind !== 'task' || task?.id !== operation.id)
+  if (operation.kind !== 'task' || task?.id !== operation.id) {
     return { type: 'stalled', reason: 'task-failed' };
+  }
 
   // Read the cluster in the task's OCP, to tell the operator which failed subtasks ran on an offline host.
   const { kind, cluster: key, ocp: role } = operation.intent;
