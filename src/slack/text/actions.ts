@@ -115,9 +115,8 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     label(status) {
       const waiting = listWaitingClusters(status);
       if (waiting.length > 1) return `Resume ${waiting.length} Clusters`;
-      return waiting.length === 1 && status.clusters.length > 1
-        ? formatScopedLabel(waiting, (name) => `Resume Migration of ${name}`)
-        : 'Resume Migration';
+      if (waiting.length === 0 || status.clusters.length <= 1) return 'Resume Migration';
+      return formatScopedLabel(waiting, (name) => `Resume Migration of ${name}`);
     },
     shortLabel: () => 'Resume Migration',
     report: () => 'resumed the request.',
@@ -131,10 +130,12 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
         : `Cancel Remaining ${waiting.length}`;
     },
     shortLabel: () => 'Cancel Migration',
-    report: (_, { clusters }) =>
-      clusters.some(({ phase, startedAt }) => phase !== 'not-migrated' && startedAt !== undefined)
-        ? 'canceled the remaining migrations.'
-        : 'canceled the request.',
+    report(_, { clusters }) {
+      const hasBegun = clusters.some(
+        ({ phase, startedAt }) => phase !== 'not-migrated' && startedAt !== undefined,
+      );
+      return hasBegun ? 'canceled the remaining migrations.' : 'canceled the request.';
+    },
   },
   'hand-off': {
     label: 'Stop and Finish Manually',
@@ -163,9 +164,12 @@ const MODAL_LABELS = {
 export function formatCardActionLabel(action: CardAction, status: RequestStatus): string {
   if (isRequestAction(action)) return formatActionLabel(action, status);
   if (action !== 'request-again') return MODAL_LABELS[action];
+
+  // The label names the clusters only if the new request would leave some out.
   const { clusters, requestableClusters } = status;
-  const isAll = clusters.every(({ key }) => requestableClusters.some((cluster) => cluster.key === key));
-  return isAll ? 'New Request' : formatScopedLabel(requestableClusters, (name) => `New Request for ${name}`);
+  const coversAll = clusters.every(({ key }) => requestableClusters.some((cluster) => cluster.key === key));
+  if (coversAll) return 'New Request';
+  return formatScopedLabel(requestableClusters, (name) => `New Request for ${name}`);
 }
 
 /** Formats the label of an action's button, in plain text. */
@@ -194,9 +198,13 @@ export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): stri
 export function formatRetriedStep(status: RequestStatus): string {
   const { recovery, target } = status;
   if (recovery?.isReturning) return 'Rollback';
+
   const kind = recovery?.operation?.kind;
   if (kind !== undefined) return kind === 'move-out' ? 'Move-Out' : 'Takeover';
-  return target !== undefined && listActiveClusters(status).every(isUnmanaged) ? 'Takeover' : 'Migration';
+
+  // No operation is open. If the clusters have all left the source, the takeover is what comes next.
+  const awaitsTakeover = target !== undefined && listActiveClusters(status).every(isUnmanaged);
+  return awaitsTakeover ? 'Takeover' : 'Migration';
 }
 
 function formatResendLabel({ recovery }: RequestStatus): string {
@@ -207,7 +215,10 @@ function isActiveUnmanaged(status: RequestStatus): boolean {
   return listActiveClusters(status).some(isUnmanaged);
 }
 
-/** Names the primary and mentions its standbys, because a count could be read as including queued clusters. */
+/**
+ * Formats a label that names the active migration, such as `Pause After payments and Standby`. It does not count the
+ * clusters, because a count could be read as including the queued ones.
+ */
 function formatMigrationLabel(status: RequestStatus, format: (name: string) => string): string {
   const clusters = listActiveClusters(status);
   const standbys =
@@ -222,6 +233,8 @@ function formatScopedLabel(
 ): string {
   const [first] = clusters;
   if (first === undefined || clusters.length > 1) return format(`${clusters.length} Clusters`);
+
+  // The name gets the room that the rest of the label leaves, but at least eight characters.
   const nameLimit = Math.max(8, SLACK_LIMITS.buttonText - getTextLength(format('')));
   return format(truncate(toSingleLine(first.label), nameLimit));
 }

@@ -13,15 +13,23 @@ import type {
   PlainTextInput,
   PlainTextOption,
   SectionBlock,
+  StaticSelect,
 } from '@slack/types';
+import { chunk } from 'es-toolkit';
 import { buildMrkdwn, getTextLength, SLACK_LIMITS, toSingleLine, truncate } from './mrkdwn.ts';
 
+/** Builds a text object of one line. Slack rejects an empty text, so that gets a placeholder. */
 function buildPlainText(text: string, limit: number): PlainTextElement {
   const line = toSingleLine(text);
-  const truncated = truncate(line === '' ? '(no name)' : line, limit);
-  // `emoji` is set only where it matters: with hundreds of options, it would use a sixth of a view's size
-  // limit.
-  return { type: 'plain_text', text: truncated, ...(truncated.includes(':') && { emoji: false }) };
+  const element: PlainTextElement = {
+    type: 'plain_text',
+    text: truncate(line === '' ? '(no name)' : line, limit),
+  };
+
+  // Slack would show `:name:` as an emoji. That is turned off only for a text with a colon, because with hundreds
+  // of options, the flag would use a sixth of a view's size limit.
+  if (element.text.includes(':')) element.emoji = false;
+  return element;
 }
 
 /** Builds a section from mrkdwn that fits Slack's limit. Use {@link buildSections} for text of any length. */
@@ -53,13 +61,11 @@ export function buildButton(
 
 /** Builds an option for checkboxes, radio buttons or a select. `value` is never truncated, so it must fit. */
 export function buildOption(text: string, value: string, description?: string): PlainTextOption {
-  return {
-    text: buildPlainText(text, SLACK_LIMITS.optionText),
-    value,
-    ...(description !== undefined && {
-      description: buildPlainText(description, SLACK_LIMITS.optionDescription),
-    }),
-  };
+  const option: PlainTextOption = { text: buildPlainText(text, SLACK_LIMITS.optionText), value };
+  if (description !== undefined) {
+    option.description = buildPlainText(description, SLACK_LIMITS.optionDescription);
+  }
+  return option;
 }
 
 /**
@@ -67,15 +73,20 @@ export function buildOption(text: string, value: string, description?: string): 
  *
  * @param selected These form the first group, because Slack may reject initial options from several groups.
  */
-function buildSelectOptions(options: PlainTextOption[], selected: PlainTextOption[] = []) {
-  const size = SLACK_LIMITS.selectOptions;
-  if (options.length <= size) return { options };
-  const toGroups = (members: PlainTextOption[]) =>
-    members.flatMap((first, index) =>
-      index % size === 0 ? [{ label: first.text, options: members.slice(index, index + size) }] : [],
-    );
+function buildSelectOptions(
+  options: PlainTextOption[],
+  selected: PlainTextOption[] = [],
+): Pick<StaticSelect, 'options' | 'option_groups'> {
+  const groupSize = SLACK_LIMITS.selectOptions;
+  if (options.length <= groupSize) return { options };
+
   const others = options.filter((option) => !selected.includes(option));
-  return { option_groups: [selected, others].flatMap(toGroups) };
+  const groups: NonNullable<StaticSelect['option_groups']> = [];
+  for (const members of [...chunk(selected, groupSize), ...chunk(others, groupSize)]) {
+    const [first] = members;
+    if (first !== undefined) groups.push({ label: first.text, options: members });
+  }
+  return { option_groups: groups };
 }
 
 /** Builds a multi-select. `initial_options` is omitted if none is selected, because Slack rejects `[]`. */
@@ -85,12 +96,13 @@ export function buildMultiSelect(
   selectedValues: readonly string[] = [],
 ): MultiStaticSelect {
   const selected = options.filter(({ value = '' }) => selectedValues.includes(value));
-  return {
+  const select: MultiStaticSelect = {
     type: 'multi_static_select',
     action_id: actionId,
     ...buildSelectOptions(options, selected),
-    ...(selected.length > 0 && { initial_options: selected }),
   };
+  if (selected.length > 0) select.initial_options = selected;
+  return select;
 }
 
 /** Builds a checkbox group. `initial_options` is omitted if none is checked, because Slack rejects `[]`. */
@@ -100,12 +112,9 @@ export function buildCheckboxes(
   isChecked: (value: string) => boolean,
 ): Checkboxes {
   const checked = options.filter((option) => isChecked(option.value ?? ''));
-  return {
-    type: 'checkboxes',
-    action_id: actionId,
-    options: [...options],
-    ...(checked.length > 0 && { initial_options: checked }),
-  };
+  const checkboxes: Checkboxes = { type: 'checkboxes', action_id: actionId, options: [...options] };
+  if (checked.length > 0) checkboxes.initial_options = checked;
+  return checkboxes;
 }
 
 export interface InputOptions {
@@ -120,31 +129,28 @@ export interface InputOptions {
 
 /** Wraps an element in an input block, which is required unless `optional` is set. */
 export function buildInput(field: InputOptions, element: InputBlock['element']): InputBlock {
-  return {
+  const block: InputBlock = {
     type: 'input',
     block_id: field.id,
     label: buildPlainText(field.label, SLACK_LIMITS.inputLabel),
     element,
     optional: field.optional ?? false,
-    ...(field.hint !== undefined && { hint: buildPlainText(field.hint, SLACK_LIMITS.inputHint) }),
   };
+  if (field.hint !== undefined) block.hint = buildPlainText(field.hint, SLACK_LIMITS.inputHint);
+  return block;
+}
+
+interface TextInputOptions extends InputOptions, Pick<PlainTextInput, 'multiline' | 'max_length'> {
+  readonly initialValue?: string | undefined;
 }
 
 /** Builds a text input. Slack sends its value on submission or with another action, never while typing. */
-export function buildTextInput({
-  multiline,
-  max_length,
-  initialValue,
-  ...field
-}: InputOptions &
-  Pick<PlainTextInput, 'multiline' | 'max_length'> & { readonly initialValue?: string | undefined }) {
-  return buildInput(field, {
-    type: 'plain_text_input',
-    action_id: field.actionId ?? field.id,
-    ...(multiline && { multiline }),
-    ...(max_length && { max_length }),
-    ...(initialValue && { initial_value: initialValue }),
-  });
+export function buildTextInput(field: TextInputOptions): InputBlock {
+  const element: PlainTextInput = { type: 'plain_text_input', action_id: field.actionId ?? field.id };
+  if (field.multiline) element.multiline = true;
+  if (field.max_length) element.max_length = field.max_length;
+  if (field.initialValue) element.initial_value = field.initialValue;
+  return buildInput(field, element);
 }
 
 /** Builds a modal view. Without `submit`, it has only a close button. */
@@ -155,16 +161,18 @@ export function buildModal(options: {
   readonly submit?: string;
   readonly close?: string;
 }): ModalView {
-  return {
+  const modal: ModalView = {
     type: 'modal',
     callback_id: options.callbackId,
     title: buildPlainText(options.title ?? 'Move Out Clusters', SLACK_LIMITS.viewTitle),
     close: buildPlainText(options.close ?? 'Close', SLACK_LIMITS.viewButton),
     blocks: options.blocks,
-    ...(options.submit !== undefined && { submit: buildPlainText(options.submit, SLACK_LIMITS.viewButton) }),
-    // Any view may have a session behind it, which is released when Slack reports that the modal was closed.
-    notify_on_close: true,
   };
+  if (options.submit !== undefined) modal.submit = buildPlainText(options.submit, SLACK_LIMITS.viewButton);
+
+  // Any view may have a session behind it, which is released when Slack reports that the modal was closed.
+  modal.notify_on_close = true;
+  return modal;
 }
 
 export interface MessageContent {
@@ -198,26 +206,39 @@ export function buildSections(
   { maxBlocks, overflowHint = '' }: { readonly maxBlocks: number; readonly overflowHint?: string },
 ): SectionBlock[] {
   const chunks = packLines(lines);
+  if (chunks.length <= maxBlocks) return chunks.map(buildSection);
+
+  // The last section that is shown ends with the number of lines that are not.
+  const hiddenLines = chunks.slice(maxBlocks).flatMap((text) => text.split('\n'));
   const visible = chunks.slice(0, maxBlocks);
-  const hiddenCount = chunks.slice(maxBlocks).join('\n').split('\n').length;
-  if (chunks.length > maxBlocks) visible.push(`${visible.pop()}\n… and ${hiddenCount} more${overflowHint}`);
+  const lastVisible = visible.pop();
+  visible.push(`${lastVisible}\n… and ${hiddenLines.length} more${overflowHint}`);
   return visible.map(buildSection);
 }
 
 /** Joins lines of mrkdwn into as few texts as possible, each of which fits in a section. */
 export function packLines(lines: readonly string[]): string[] {
-  const texts = lines.flatMap((line) =>
-    getTextLength(line) <= MAX_SECTION_LENGTH ? [line] : packIntoChunks(line.match(WORD_PATTERN) ?? [], ''),
-  );
-  return packIntoChunks(texts, '\n');
+  return packIntoChunks(lines.flatMap(splitLongLine), '\n');
 }
 
+/** Splits a line between its words if it does not fit in a section. */
+function splitLongLine(line: string): string[] {
+  if (getTextLength(line) <= MAX_SECTION_LENGTH) return [line];
+
+  const words = line.match(WORD_PATTERN) ?? [];
+  return packIntoChunks(words, '');
+}
+
+/** Joins consecutive pieces for as long as they fit in a section. A piece that is too long by itself is truncated. */
 function packIntoChunks(pieces: readonly string[], separator: string): string[] {
   const chunks: string[] = [];
   for (const piece of pieces) {
-    const joined = `${chunks.at(-1)}${separator}${piece}`;
-    if (chunks.length > 0 && getTextLength(joined) <= MAX_SECTION_LENGTH) chunks.splice(-1, 1, joined);
-    else chunks.push(truncate(piece, MAX_SECTION_LENGTH));
+    const last = chunks.at(-1);
+    if (last !== undefined && getTextLength(last + separator + piece) <= MAX_SECTION_LENGTH) {
+      chunks[chunks.length - 1] = last + separator + piece;
+    } else {
+      chunks.push(truncate(piece, MAX_SECTION_LENGTH));
+    }
   }
   return chunks;
 }
@@ -232,18 +253,19 @@ export function buildSelect(
   field: InputOptions,
   options: PlainTextOption[],
   selectedValue?: string | number,
-) {
-  const initial = options.find(({ value }) => value === String(selectedValue));
-  return buildInput(field, {
+): InputBlock {
+  const select: StaticSelect = {
     type: 'static_select',
     action_id: field.actionId ?? field.id,
     ...buildSelectOptions(options),
-    ...(initial && { initial_option: initial }),
-  });
+  };
+  const selected = options.find(({ value }) => value === String(selectedValue));
+  if (selected !== undefined) select.initial_option = selected;
+  return buildInput(field, select);
 }
 
 /** Builds an input with one checkbox. Unless the input is optional, Slack requires it to be checked. */
-export function buildCheckbox(field: InputOptions, text: string, isChecked = false) {
+export function buildCheckbox(field: InputOptions, text: string, isChecked = false): InputBlock {
   return buildInput(
     field,
     buildCheckboxes(field.actionId ?? field.id, [buildOption(text, 'yes')], () => isChecked),

@@ -1,3 +1,5 @@
+/** The notes about clusters whose migration is blocked, or has ended without success. */
+
 import { findHeadlineProblem } from '../../domain/status/severity.ts';
 import { type ClusterStatus, findSetbackIndex, listMisplacedClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
@@ -12,36 +14,47 @@ const MAX_NOTES = 5;
 
 /** Formats one line for all clusters with an equal note, and leaves out whatever the headline already says. */
 export function formatClusterNotes(view: RequestView): string[] {
-  const getNote = (cluster: ClusterStatus) => formatNote(cluster, '', view);
-  const groups = groupBy(view.status.clusters.filter(getNote), getNote);
+  // Without the names, the notes of clusters that share their fate are equal.
+  const formatUnnamedNote = (cluster: ClusterStatus) => formatNote(cluster, '', view);
+  const clustersWithNote = view.status.clusters.filter(formatUnnamedNote);
+  const groups = groupBy(clustersWithNote, formatUnnamedNote);
+
+  const notes = groups.slice(0, MAX_NOTES).map((group) => formatNote(group[0], formatClusters(group), view));
   const hiddenCount = groups.slice(MAX_NOTES).flat().length;
-  return compact([
-    ...groups.slice(0, MAX_NOTES).map((group) => formatNote(group[0], formatClusters(group), view)),
-    hiddenCount > 0 && `See the thread for ${formatCount(hiddenCount, 'more cluster')}.`,
-  ]);
+  if (hiddenCount > 0) notes.push(`See the thread for ${formatCount(hiddenCount, 'more cluster')}.`);
+  return compact(notes);
 }
 
 /** Formats a cluster's note, which refers to it as `names`; `undefined` if it needs none. */
 function formatNote(cluster: ClusterStatus, names: string, view: RequestView): string | undefined {
   const { status } = view;
   const { phase, migrationIndex, reason, handedOffBy = '' } = cluster;
+
+  // If the headline is about this problem, the card already explains it in full.
   if (phase === 'blocked') {
     const problem = status.problems.find((candidate) => candidate.migrationIndex === migrationIndex);
     if (problem === undefined || problem === findHeadlineProblem(status)) return undefined;
     const sentences = [formatProblem(problem, view).problem, formatRetryDeadline(problem, view)];
     return compact([`Blocked: ${names}.`, ...sentences]).join(' ');
   }
+
+  // The text of a pause already describes the migration that has caused it.
   if (status.phase === 'paused' && findSetbackIndex(status) === migrationIndex) return undefined;
+
   if (phase === 'not-migrated') {
-    if (reason === undefined && status.clusters.every((other) => other.phase === phase)) return undefined;
+    // If no cluster was migrated, the headline says so, and a note could only add a reason.
+    const isNoneMigrated = status.clusters.every((other) => other.phase === 'not-migrated');
+    if (isNoneMigrated && reason === undefined) return undefined;
     return compact([`Not migrated: ${names}.`, formatFailure(reason)]).join(' ');
   }
+
   if (phase === 'rolled-back') {
     const lastProblem = formatLastProblem(cluster, view);
     // The headline of a request that was rolled back already names the clusters.
     if (status.phase === 'rolled-back') return lastProblem && `*Last problem:* ${lastProblem}`;
     return compact([`Rolled back to OCP ${status.source}: ${names}.`, lastProblem]).join(' ');
   }
+
   // For a misplaced cluster, the next step already says who is finishing the migration.
   if (phase !== 'handed-off' || listMisplacedClusters(status).includes(cluster)) return undefined;
   return `${formatMention(handedOffBy)} chose to finish the migration of ${names} manually.`;
@@ -58,7 +71,7 @@ export function formatLastProblem(cluster: ClusterStatus, view: RequestView): st
   return formatAbortedMoveOut(cluster) ?? (lastProblem && formatProblem(lastProblem, view).problem);
 }
 
-/** Says how the migration that has paused its request ended, to follow "was". */
+/** Completes "the migration was ..." for one that has paused its request, such as with `rolled back`. */
 export function formatSetback(clusters: readonly ClusterStatus[]): string {
   if (clusters.some(({ phase }) => phase === 'handed-off')) return 'handed off';
   return clusters.some(({ phase }) => phase === 'not-migrated') ? 'aborted' : 'rolled back';
@@ -68,11 +81,13 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
 export function formatClosure(view: RequestView): string | undefined {
   const { closed, approvedBy, decisions } = view.status;
   if (closed === undefined) return undefined;
+
   if (closed.outcome === 'expired') {
     return approvedBy.length < view.spec.requiredApprovals
       ? 'The request was not approved in time.'
       : 'The request could not start within 30 days of its approval.';
   }
+
   const decision = decisions.findLast(({ action }) => action === 'cancel' || action === 'reject');
   return decision && formatDecision(decision, view);
 }

@@ -10,11 +10,13 @@ const formatInZone = (time: DateTime, format: string) =>
 const toDateTime = (date: Date | string, zone: string) =>
   DateTime.fromJSDate(new Date(date), { zone }).setLocale('en-US');
 
+/** Numbers the calendar day of a time in its own zone, so that two days can be subtracted. */
 const toDayNumber = ({ year, month, day }: DateTime) => Date.UTC(year, month - 1, day) / DAY_MS;
 
 /** Formats a time: `21:14 UTC` today, `Thursday 01:20 UTC+8` within six days, and otherwise with its date. */
 export function formatTime(date: Date | string, { now, timezone, hasFullDates }: ViewContext): string {
   if (hasFullDates) return formatFullTime(date, { timezone });
+
   const time = toDateTime(date, timezone);
   const daysAway = Math.abs(toDayNumber(time) - toDayNumber(toDateTime(now, timezone)));
   if (daysAway === 0) return formatInZone(time, 'HH:mm');
@@ -24,8 +26,11 @@ export function formatTime(date: Date | string, { now, timezone, hasFullDates }:
 /** Formats a time in an open problem as mrkdwn, such as `21:14 UTC (5 minutes ago)`. */
 export function formatTimeAgo(date: Date | string, context: ViewContext): string {
   const time = formatTime(date, context);
+  if (context.hasFullDates) return time;
+
+  // Slack fills in `{ago}` when it shows the message. The part after the bar is for clients that cannot.
   const seconds = Math.floor(new Date(date).getTime() / 1_000);
-  return context.hasFullDates ? time : `<!date^${seconds}^${time} ({ago})|${time}>`;
+  return `<!date^${seconds}^${time} ({ago})|${time}>`;
 }
 
 /** Formats a time with its full date, for text that is read much later: `2026-11-02 21:14 UTC`. */

@@ -9,7 +9,9 @@ import { formatUser, type RequestView } from './view-context.ts';
 export function formatDecision(decision: Decision, view: Pick<RequestView, 'status' | 'userNames'>): string {
   const { status } = view;
   const { action, by } = decision;
-  const labels = status.clusters.flatMap(({ key, label }) => (decision.clusters.includes(key) ? label : []));
+  const labels = status.clusters
+    .filter(({ key }) => decision.clusters.includes(key))
+    .map(({ label }) => label);
   const report = ACTION_TEXTS[action].report({ ...decision, names: formatNames(labels) }, status);
   return `${formatUser(by, view)} ${report}`;
 }

@@ -58,6 +58,7 @@ export function formatDenial(
   }
 }
 
+/** Explains a click on a button that no longer applies, by saying what has happened since the card was shown. */
 function formatLateClick(
   kind: ActionKind,
   { id, closed, endedAt, approvedBy, phase }: RequestStatus,
@@ -65,12 +66,16 @@ function formatLateClick(
   if (kind === 'close-follow-ups') {
     return 'These follow-ups are already closed. Run `/moveout status` to see any others.';
   }
+
+  // The request has ended. If a user canceled or rejected it, the message names them.
   if (endedAt !== undefined && closed !== undefined) {
     return closed.outcome === 'expired'
       ? 'This request has expired, so your click had no effect.'
       : `${formatMention(closed.by)} has already ${closed.outcome} this request, so your click had no effect.`;
   }
   if (endedAt !== undefined) return 'This request has already ended, so your click had no effect.';
+
+  // An open request that no longer awaits approval has been approved.
   if (ACTIONS[kind].role === 'approver' && phase !== 'awaiting-approval') {
     return `This request was already approved by ${joinItems(approvedBy.map(formatMention))}, so your click had no effect.`;
   }

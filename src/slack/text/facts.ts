@@ -1,3 +1,6 @@
+/** The facts that cards and modals state about a request: its clusters, impact, start and OBProxies. */
+
+import { uniq } from 'es-toolkit';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ProxySpec } from '../../domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../domain/events/events.ts';
@@ -53,7 +56,11 @@ export function formatManagement({ management }: Pick<ClusterStatus, 'management
   }
 }
 
-/** These keep a field within Slack's 2,000 characters. */
+/**
+ * These keep a field within Slack's 2,000 characters.
+ *
+ * @see https://docs.slack.dev/reference/block-kit/blocks/section-block
+ */
 const MAX_FIELD_LINES = 4;
 const MAX_NAMES_PER_LINE = 3;
 
@@ -65,13 +72,13 @@ export function formatPerCluster(
   const groups = groupBy(clusters, format);
   const [first] = clusters;
   if (first !== undefined && groups.length === 1) return format(first);
+
+  const lines = groups
+    .slice(0, MAX_FIELD_LINES)
+    .map((group) => `${formatClusters(group, MAX_NAMES_PER_LINE)}: ${format(group[0])}`);
   const hiddenCount = groups.slice(MAX_FIELD_LINES).flat().length;
-  return compact([
-    ...groups
-      .slice(0, MAX_FIELD_LINES)
-      .map((group) => `${formatClusters(group, MAX_NAMES_PER_LINE)}: ${format(group[0])}`),
-    hiddenCount > 0 && `and ${formatCount(hiddenCount, 'more cluster')}`,
-  ]).join('\n');
+  if (hiddenCount > 0) lines.push(`and ${formatCount(hiddenCount, 'more cluster')}`);
+  return lines.join('\n');
 }
 
 /** Formats the Database and Managed by lines for these clusters. */
@@ -121,17 +128,22 @@ export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migratio
  */
 export function formatStart({ status }: RequestView, usual: string, earliest = usual): string {
   const [next] = listClustersInPhase(status, 'queued');
-  const keys = listMigrationClusters(status, next?.migrationIndex).map(({ key }) => key);
+  const nextKeys = listMigrationClusters(status, next?.migrationIndex).map(({ key }) => key);
+
+  // An OBProxy counts as being in the source until a check has seen it gone.
   const inSource = status.proxies.filter(({ check }) => check?.isInSource !== false);
   const awaited = listProxiesMovingFirst(inSource).filter(({ requestedClusters }) =>
-    requestedClusters.some((key) => keys.includes(key)),
+    requestedClusters.some((key) => nextKeys.includes(key)),
   );
   if (awaited.length === 0) return usual;
 
   return `${earliest}, once Moveout has asked for the move-out of ${formatProxies(awaited)} and someone has done it`;
 }
 
-/** Formats the estimate. The end is given only if breaks postpone it, because two rounded values could disagree. */
+/**
+ * Formats how long a request should take; `undefined` if there is no estimate. The end is given only if the request
+ * needs several nights. Otherwise it follows from the duration, and the two rounded values could disagree.
+ */
 export function formatExpectedDuration(view: RequestView): string | undefined {
   // The demo takes seconds, which is less than the smallest step of an estimate.
   if (view.isDemo || view.status.estimate === undefined) return undefined;
@@ -143,29 +155,43 @@ export function formatExpectedDuration(view: RequestView): string | undefined {
   ]).join(' ');
 }
 
-/** Names a request's OBProxies with their order, and warns about their other clusters, in lines of mrkdwn. Empty if it has none. */
+/**
+ * Names a request's OBProxies with their order, and warns about their other clusters, in lines of mrkdwn.
+ * Empty if it has none.
+ */
 export function formatProxyPlan(spec: RequestSpec, maxNames?: number): string {
   const { proxies = [], source, migrations } = spec;
+
+  // OBProxies that move in the same way share a line.
   const lines = groupBy(proxies, (proxy) => formatProxyOrder(proxy, source)).map(
     (group) => `*${formatProxies(group, maxNames)}:* ${formatProxyOrder(group[0], source)}`,
   );
 
-  const requested = migrations.flat().map(getClusterKey);
-  const listOthers = ({ serves, metadataClusters }: ProxySpec) =>
-    serves.filter((key) => !requested.includes(key) && !metadataClusters.includes(key));
-  const shared = proxies.filter((proxy) => listOthers(proxy).length > 0);
-  for (const group of groupBy(shared, ({ order }) => order)) {
-    const others = formatNames([...new Set(group.flatMap(listOthers))], maxNames);
+  // An OBProxy may also serve clusters outside this request, and cannot be taken over until those are migrated too.
+  // The lines above already cover a metadata cluster.
+  const requestedKeys = migrations.flat().map(getClusterKey);
+  const listOtherClusters = ({ serves, metadataClusters }: ProxySpec) =>
+    serves.filter((key) => !requestedKeys.includes(key) && !metadataClusters.includes(key));
+  const sharedProxies = proxies.filter((proxy) => listOtherClusters(proxy).length > 0);
+
+  // Where it waits for them depends on whether it moves out before or after its clusters.
+  for (const group of groupBy(sharedProxies, ({ order }) => order)) {
+    const others = formatNames(uniq(group.flatMap(listOtherClusters)), maxNames);
+    const verb = selectPlural(group.length, 'serves', 'serve');
+    const pronoun = selectPlural(group.length, 'It', 'Each');
     const consequence = group[0].order === 'proxy-first' ? 'stays in no OCP' : `must stay in OCP ${source}`;
     lines.push(
-      `${SEVERITY_ICONS.warning} ${formatProxies(group, maxNames)} also ${selectPlural(group.length, 'serves', 'serve')} ${others}, outside this request. ${selectPlural(group.length, 'It', 'Each')} ${consequence} until all of its clusters are migrated.`,
+      `${SEVERITY_ICONS.warning} ${formatProxies(group, maxNames)} also ${verb} ${others}, outside this request. ${pronoun} ${consequence} until all of its clusters are migrated.`,
     );
   }
   return lines.join('\n');
 }
 
+/** Says whether an OBProxy moves before or after its clusters, and what users must do about it. */
 function formatProxyOrder({ order, metadataClusters }: ProxySpec, source: string): string {
   const clustersFirst = `The clusters move first, and OCP ${source} keeps their addresses for the applications.`;
+
+  // The source may reach its own data through this OBProxy, so no one is told to move it.
   if (metadataClusters.length > 0) {
     return compact([
       order === 'clusters-first' && clustersFirst,
@@ -173,6 +199,7 @@ function formatProxyOrder({ order, metadataClusters }: ProxySpec, source: string
       METADATA_PROXY_ADVICE,
     ]).join(' ');
   }
+
   return order === 'clusters-first'
     ? `${clustersFirst} Soon afterward, someone must move the OBProxy in the consoles.`
     : `The OBProxy moves out first. When the migration is approved and due, Moveout asks the requester to do that in OCP ${source}. Someone must take it over right after its clusters.`;

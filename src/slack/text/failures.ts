@@ -34,10 +34,17 @@ export function formatPlainFailure(failure: Failure = {}): string {
   return describeFailure(failure, PLAIN_TEXT);
 }
 
-/** Formats why the form's target cannot take over, as plain text. An objection in unknown words may be about the source. */
+/**
+ * Formats why the form's target cannot take a cluster over, as plain text.
+ *
+ * The form runs the target's precheck while the source still manages the cluster. An objection that Moveout does not
+ * recognize may be about just that, so the text then offers a way around it.
+ */
 export function formatTargetRejection(source: string, failure: Failure = {}): string {
   const reason = formatPlainFailure(failure);
-  if (failure.cause?.code !== 'precheck-failed' || failure.kind !== undefined) return reason;
+  const isUnrecognizedObjection = failure.cause?.code === 'precheck-failed' && failure.kind === undefined;
+  if (!isUnrecognizedObjection) return reason;
+
   return `${reason} If the only cause is that OCP ${source} still manages the cluster, choose None under Target OCP, and take it over in the console afterward.`;
 }
 
@@ -63,9 +70,11 @@ export function formatFailureSummary({ cause }: Failure): string | undefined {
   return cause && SUMMARIES[cause.code];
 }
 
+/** Joins what is known about a failure: its cause, OCP's own words in quotes, and any further message. */
 function describeFailure({ cause, message, detail, ocp }: Failure, markup: Markup): string {
-  const reporter = ocp === undefined ? 'OCP' : `OCP ${ocp}`;
   const quote = detail && `"${markup.text(detail)}"`;
+
+  // A precheck's own words replace the general sentence that it has failed, and the advice follows them.
   if (cause?.code === 'precheck-failed' && quote) {
     return compact([
       `OCP ${cause.ocp}'s takeover precheck reported: ${quote}`,
@@ -73,6 +82,8 @@ function describeFailure({ cause, message, detail, ocp }: Failure, markup: Marku
       ...listPrecheckAdvice(cause),
     ]).join(' ');
   }
+
+  const reporter = ocp === undefined ? 'OCP' : `OCP ${ocp}`;
   return compact([
     cause && describeCause(cause, markup),
     quote && `${reporter} reported: ${quote}`,
@@ -88,10 +99,14 @@ function listPrecheckAdvice(cause: Extract<FailureCause, { code: 'precheck-faile
   ]);
 }
 
+/** Words the cause of a failure in whole sentences. External names and texts are embedded with the given markup. */
 function describeCause(cause: FailureCause, { name, text }: Markup): string {
   const list = (names: readonly string[]) => joinItems(names.map(name));
+
+  // Not every cause names its OCP and its cluster.
   const ocp = 'ocp' in cause ? `OCP ${cause.ocp}` : 'OCP';
   const cluster = 'cluster' in cause && cause.cluster !== undefined ? name(cause.cluster) : 'the cluster';
+
   switch (cause.code) {
     case 'unrecognized':
       return `A newer version of Moveout found a problem that this version cannot describe (${name(cause.storedCode)}).`;
@@ -150,6 +165,8 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
     case 'stale-record': {
       const record = `Under Clusters in ${ocp}, the old record of ${cluster} has the status`;
       if (cause.status === 'taking-over') return `${record} Taking Over.`;
+
+      // A Moved Out record may be deleted, but OBProxies can still get the cluster's address from it.
       const advice =
         cause.proxies.length === 0
           ? 'Deleting only that record does not affect the database.'

@@ -1,5 +1,6 @@
 /** The catalog of preflight findings, and the warnings that the requester and the approvers both see. */
 
+import { uniq } from 'es-toolkit';
 import type { PermanentObstacle } from '../../domain/backup/backup-obstacle.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
@@ -14,7 +15,7 @@ import { formatBackupScope } from './follow-up-names.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatHosts } from './links.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
-import { compact, formatCode } from './mrkdwn.ts';
+import { formatCode } from './mrkdwn.ts';
 import type { RequestView } from './view-context.ts';
 
 /** The warning for a start time that may be outside the configured off-peak hours. */
@@ -22,25 +23,34 @@ export const OFF_PEAK_WARNING = 'This migration may run outside off-peak hours.'
 
 /** Formats all warnings about a request as mrkdwn lines with their icon. Clusters with the same warning share a line. */
 export function formatWarnings({ spec, isDemo }: RequestView, maxNames?: number): string[] {
+  // The warnings about clusters come first. They name their clusters, unless the request has only one.
   const clusters = spec.migrations.flat();
   const entries = clusters.flatMap((cluster) => cluster.warnings.map((warning) => ({ cluster, warning })));
-  const findings = groupBy(entries, ({ warning }) => warning).map((group) => {
+  const warnings = groupBy(entries, ({ warning }) => warning).map((group) => {
     const affected = group.map(({ cluster }) => cluster);
     const text = formatClusterWarning(group[0].warning, affected);
     return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters, maxNames)}: ${text}`;
   });
-  // The demo's target is already set up, and its users could neither check nor change that.
-  const emptyTarget = !isDemo && spec.isTargetEmpty && spec.target;
-  const hasUntestedHosts = !isDemo && clusters.some(({ addsHosts }) => addsHosts);
-  return compact([
-    ...findings,
-    spec.keepClusterInfo !== true && formatProxyWarning(spec),
-    mayMissOffPeak(spec.start, spec.hours?.offPeak) && OFF_PEAK_WARNING,
-    emptyTarget &&
-      `OCP ${emptyTarget} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
-    hasUntestedHosts &&
+
+  // If the source retains the clusters' addresses, applications stay connected through their OBProxies.
+  const proxyWarning = spec.keepClusterInfo === true ? undefined : formatProxyWarning(spec);
+  if (proxyWarning !== undefined) warnings.push(proxyWarning);
+
+  if (mayMissOffPeak(spec.start, spec.hours?.offPeak)) warnings.push(OFF_PEAK_WARNING);
+
+  // The demo gets no warnings about its target, which is already set up. Its users could neither check nor change that.
+  if (!isDemo && spec.isTargetEmpty && spec.target) {
+    warnings.push(
+      `OCP ${spec.target} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
+    );
+  }
+  if (!isDemo && clusters.some(({ addsHosts }) => addsHosts)) {
+    warnings.push(
       `Adding hosts to OCP ${spec.target} is untested (SSH credential, \`ocp.site.url\`, clock check). Adding a spare host tests it.`,
-  ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
+    );
+  }
+
+  return warnings.map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
 }
 
 /** Formats the clusters that were left out of a request as mrkdwn lines, one per reason. */
@@ -48,6 +58,7 @@ export function formatSkippedClusters(
   { excluded }: Pick<RequestSpec, 'excluded'>,
   maxNames?: number,
 ): string[] {
+  // Reasons with the same short summary share a line, even if their details differ.
   return groupBy(excluded, ({ reason }) => formatFailureSummary(reason) ?? reason).map((group) => {
     const [{ reason }] = group;
     const names = formatClusterNames(group, excluded, maxNames);
@@ -63,8 +74,10 @@ export function formatClusterWarning(warning: ClusterWarning, clusterSpecs?: rea
   switch (warning.code) {
     case 'unrecognized':
       return `A newer version of Moveout added a warning that this version cannot describe (${formatCode(warning.storedCode)}).`;
-    case 'suspected-metadata':
-      return `This may be OCP ${warning.ocp}'s metadata cluster, judging by ${warning.tenant === undefined ? 'its name' : `its tenant ${formatCode(warning.tenant)}`}. If it stores OCP ${warning.ocp}'s own data, leave it out: it must stay until that OCP is shut down.`;
+    case 'suspected-metadata': {
+      const evidence = warning.tenant === undefined ? 'its name' : `its tenant ${formatCode(warning.tenant)}`;
+      return `This may be OCP ${warning.ocp}'s metadata cluster, judging by ${evidence}. If it stores OCP ${warning.ocp}'s own data, leave it out: it must stay until that OCP is shut down.`;
+    }
     case 'tenants-unread':
       return `OCP ${warning.ocp} did not report the tenants. Make sure that this is not its metadata cluster, which stores OCP ${warning.ocp}'s own data.`;
     case 'shared-host':
@@ -73,10 +86,12 @@ export function formatClusterWarning(warning: ClusterWarning, clusterSpecs?: rea
       return `Staying in OCP ${warning.ocp}'s inventory: ${formatNames(warning.hosts)}. Moveout could not check in ${formatOcps(warning.unreadableOcps)} whether other services use ${selectPlural(warning.hosts.length, 'this host', 'these hosts')}.`;
     case 'hosts-offline': {
       const names = formatHosts(warning.hosts, clusterSpecs);
-      const [state, hosts] =
-        warning.hosts.length === 1
-          ? [`Host ${names} is offline.`, 'the host']
-          : [`Hosts ${names} are offline.`, 'the hosts'];
+      const state = selectPlural(
+        warning.hosts.length,
+        `Host ${names} is offline.`,
+        `Hosts ${names} are offline.`,
+      );
+      const hosts = selectPlural(warning.hosts.length, 'the host', 'the hosts');
       return warning.canSkip
         ? `${state} Start ${hosts} before the migration.`
         : `${state} Start ${hosts} first, or the move-out will fail in OCP ${warning.ocp}.`;
@@ -127,7 +142,7 @@ function formatProxyWarning({ migrations, hasUnwatchedProxy }: RequestSpec): str
     return 'OCP did not report the linked OBProxies. Applications that connect through an OBProxy may lose their connection unless that OBProxy is moved out first.';
   }
   if (!hasUnwatchedProxy || proxies.length === 0) return undefined;
-  return `Applications that connect through OBProxy ${formatNames([...new Set(proxies)])} may lose their connection unless the OBProxy is moved out first.`;
+  return `Applications that connect through OBProxy ${formatNames(uniq(proxies))} may lose their connection unless the OBProxy is moved out first.`;
 }
 
 /** Joins the names of clusters. A name that several of `all` share gets its cluster ID. */

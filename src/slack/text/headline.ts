@@ -1,5 +1,6 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
+import { uniq } from 'es-toolkit';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import { isRoutine } from '../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
@@ -41,20 +42,24 @@ export function formatHeadline(view: RequestView): string {
   const { status } = view;
   const headline = formatMainHeadline(view);
 
-  // This explains the icon of an open request. A final headline already names its worst follow-up.
+  // An OBProxy in no OCP affects the icon of an open request, so the headline must mention it. The headline of an
+  // ended request already names its worst follow-up.
   const unmanagedProxy = status.unapprovedResults.find(isAboutProxy);
   if (unmanagedProxy === undefined || status.endedAt !== undefined) return headline;
   return `${headline} · ${formatFollowUpState(unmanagedProxy, status)}`;
 }
 
+/** Names the worst thing: a cluster that two OCPs manage, or else the main problem, or else the request's phase. */
 function formatMainHeadline(view: RequestView): string {
   const { status } = view;
   const problem = findHeadlineProblem(status);
+
   // The facts below a headline concern the main problem, so the headline must not be about another cluster.
   const subjects =
     problem === undefined ? status.clusters : listMigrationClusters(status, problem.migrationIndex);
   const managedTwice = subjects.filter(isManagedTwice);
   if (managedTwice.length > 0 && status.severity === 'critical') return formatManagedTwice(managedTwice);
+
   if (problem !== undefined) return formatProblemHeadline(problem, view);
   return status.endedAt === undefined ? formatOpenHeadline(view) : formatFinalHeadline(view);
 }
@@ -67,79 +72,96 @@ export function formatHeadlineNames(clusters: readonly ClusterStatus[]): string 
 }
 
 function formatManagedTwice(clusters: readonly ClusterStatus[]): string {
-  const ocps = new Set(
+  const ocpNames = uniq(
     clusters.flatMap(({ management }) => (management.kind === 'managed' ? management.ocps : [])),
   );
-  return `${formatHeadlineNames(clusters)} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps([...ocps])}`;
+  return `${formatHeadlineNames(clusters)} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps(ocpNames)}`;
 }
 
+/** States what a problem means for its clusters. The cases are in order of their impact, the worst first. */
 function formatProblemHeadline(problem: Problem, view: RequestView): string {
   const { status } = view;
   const clusters = describeProblemClusters(problem, status);
-  const unmanaged = clusters.filter(isUnmanaged);
-  const management = unmanaged[0]?.management;
-  // Someone may have deleted it, or taken it over in an OCP that is not configured.
+  const names = formatHeadlineNames(clusters);
+
+  // A cluster that has vanished need not be unmanaged. Someone may have deleted it, or taken it over in an OCP that
+  // is not configured.
   const missing = listMigrationClusters(status, problem.migrationIndex).filter(isUnmanaged);
   if (problem.code === 'moved-externally' && missing.length > 0) {
     return `${formatHeadlineNames(missing)} ${selectPlural(missing.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
   }
+
+  // That a cluster is unmanaged, or may be, matters more than the cause.
+  const unmanaged = clusters.filter(isUnmanaged);
+  const management = unmanaged[0]?.management;
   if (management?.kind === 'unmanaged') {
     const since = management.since === undefined ? '' : ` since ${formatTimeAgo(management.since, view)}`;
     return `${formatHeadlineNames(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
   }
   if (problem.code !== 'managed-twice' && isEndangering(problem, status)) {
-    return `${formatHeadlineNames(clusters)} may have no monitoring or backups`;
+    return `${names} may have no monitoring or backups`;
   }
+
+  // A few problems have a headline of their own.
   if (problem.code === 'host-offline') {
-    return `${selectPlural(problem.hosts.length, 'A host', 'Hosts')} of ${formatHeadlineNames(clusters)} went offline`;
+    return `${selectPlural(problem.hosts.length, 'A host', 'Hosts')} of ${names} went offline`;
   }
-  if (problem.code === 'backups-failed') {
-    return `Moveout could not set up the backups of ${formatHeadlineNames(clusters)}`;
-  }
-  if (problem.code === 'slow-subtask') {
-    return `Migration of ${formatHeadlineNames(clusters)} is taking longer than expected`;
-  }
+  if (problem.code === 'backups-failed') return `Moveout could not set up the backups of ${names}`;
+  if (problem.code === 'slow-subtask') return `Migration of ${names} is taking longer than expected`;
   if (problem.code === 'outcome-unknown') {
-    return `It is unclear whether the ${problem.operation} of ${formatHeadlineNames(clusters)} has started`;
+    return `It is unclear whether the ${problem.operation} of ${names} has started`;
   }
-  if (problem.state === 'blocked') return `Migration of ${formatHeadlineNames(clusters)} cannot start`;
+
+  // For all others, the headline only says how the migration is affected.
+  if (problem.state === 'blocked') return `Migration of ${names} cannot start`;
   if (getProblemSeverity(problem, status) === 'critical') {
-    return `${formatHeadlineNames(clusters)} may be left without monitoring or backups`;
+    return `${names} may be left without monitoring or backups`;
   }
-  return `Migration of ${formatHeadlineNames(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
+  return `Migration of ${names} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
 }
 
+/** Says what an open request is waiting for or doing, if no problem takes the headline. */
 function formatOpenHeadline(view: RequestView): string {
   const { status } = view;
   const { phase, source, target, startsAt } = status;
-  const all = formatHeadlineNames(status.clusters);
+  const allNames = formatHeadlineNames(status.clusters);
   const verb = target === undefined ? 'move' : 'migrate';
   const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
-  if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
+
+  if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${allNames} ${route}`;
   if (phase === 'paused') return formatPauseHeadline(view);
+
+  // What a user must do in the consoles comes before the request's own progress: take over a cluster that an earlier
+  // migration has left unmanaged, or move an OBProxy out.
   const unmanaged = listMisplacedClusters(status).filter(isUnmanaged);
   if (listUrgentFollowUps(status).length > 0 && unmanaged.length > 0) return formatAwaitedTakeover(unmanaged);
   if (status.proxyWait !== undefined) return formatMoveOutHeadline(status.proxyWait.until, view);
+
   if (phase === 'scheduled' && startsAt !== undefined) {
-    const queued = formatHeadlineNames(listClustersInPhase(status, 'queued'));
-    return `Scheduled for ${formatTime(startsAt, view)}: ${verb} ${queued} ${route}`;
+    const queuedNames = formatHeadlineNames(listClustersInPhase(status, 'queued'));
+    return `Scheduled for ${formatTime(startsAt, view)}: ${verb} ${queuedNames} ${route}`;
   }
+
   const returning = listClustersInPhase(status, 'rolling-back');
   if (returning.length > 0) return `Returning ${formatHeadlineNames(returning)} to OCP ${source}`;
-  // A count matches the progress bar, but a name must not suggest that a canceled migration is running.
+
+  // A count includes all clusters, so that it matches the progress bar. Names leave out the clusters that will not
+  // be migrated, because a name would suggest that a canceled migration is running.
+  const isCounted = status.clusters.length > MAX_HEADLINE_NAMES;
   const remaining = status.clusters.filter((cluster) => cluster.phase !== 'not-migrated');
-  const subject =
-    status.clusters.length > MAX_HEADLINE_NAMES || remaining.length === 0
-      ? all
-      : formatHeadlineNames(remaining);
+  const subject = isCounted || remaining.length === 0 ? allNames : formatHeadlineNames(remaining);
   return `${target === undefined ? 'Moving' : 'Migrating'} ${subject} ${route}`;
 }
 
+/** Says why a request is paused. */
 function formatPauseHeadline({ status }: RequestView): string {
   const { pause } = status;
   const queued = formatHeadlineNames(listWaitingClusters(status));
+
+  // An unmanaged cluster matters more than any reason for the pause.
   const unmanaged = listMisplacedClusters(status).filter(isUnmanaged);
   if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged)}`;
+
   if (pause?.reason === 'unapproved-result') {
     const [worst] = listClusterResults(status);
     return worst === undefined
@@ -150,26 +172,35 @@ function formatPauseHeadline({ status }: RequestView): string {
   if (pause?.reason === 'manual-first-backups') return 'Paused: Moveout no longer starts first backups';
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
   if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
+
+  // The remaining reason is a migration that was rolled back, aborted or handed off.
   const clusters = listMigrationClusters(status, pause?.migrationIndex);
   return `Paused after the migration of ${formatHeadlineNames(clusters)} was ${formatSetback(clusters)}`;
 }
 
+/** States how a request has ended, followed by its worst follow-up unless that is routine. */
 function formatFinalHeadline(view: RequestView): string {
-  const outcome = formatOutcome(view);
   const { status } = view;
-  // The outcome already says what a cluster that awaits its takeover lacks.
+  const outcome = formatOutcome(view);
+
+  // The follow-ups are ordered by urgency. Those of a cluster that awaits its takeover are passed over, because the
+  // outcome already says that it has no monitoring or backups.
   const awaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').filter(isUnmanaged);
   const worst = status.followUps.find(({ cluster }) => !awaitingTakeover.some(({ key }) => key === cluster));
   if (worst === undefined || isRoutine(worst)) return outcome;
-  // The outcome already names a single cluster.
-  const isNamed = status.clusters.length === 1 && !isAboutProxy(worst);
-  return `${outcome} · ${isNamed ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status)}`;
+
+  // If the request has only one cluster, the outcome has just named it.
+  const isAlreadyNamed = status.clusters.length === 1 && !isAboutProxy(worst);
+  const state = isAlreadyNamed ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status);
+  return `${outcome} · ${state}`;
 }
 
 /** Says what is missing, and in which clusters, such as `backups are off for 10 clusters`. */
 export function formatFollowUpState(worst: FollowUp, status: RequestStatus): string {
   const sameKind = status.followUps.filter(({ kind }) => kind === worst.kind);
+
   if (isAboutProxy(worst)) {
+    // Someone may have taken over an OBProxy that has left the source without Moveout seeing it.
     const proxies = listAffectedProxies(status, sameKind);
     const isUncertain = proxies.some(
       (proxy) => proxy.check?.isInSource === false && mayHaveUnseenTakeover(proxy),
@@ -182,26 +213,34 @@ export function formatFollowUpState(worst: FollowUp, status: RequestStatus): str
   return `${FOLLOW_UP_STATES[worst.kind]} for ${formatHeadlineNames(listAffectedClusters(status, sameKind))}`;
 }
 
+/** States how a request has ended, such as `` `payments` migrated to OCP sh``. */
 function formatOutcome({ status }: RequestView): string {
   const { phase, source, target, clusters, progress } = status;
-  const all = formatHeadlineNames(clusters);
+  const allNames = formatHeadlineNames(clusters);
   const destination = target === undefined ? `moved out of OCP ${source}` : `migrated to OCP ${target}`;
   const unmanaged = clusters.filter(isUnmanaged);
+
+  // A request without a target completes before any takeover, so it must say which clusters are still unmanaged.
   if (phase === 'completed' && target === undefined && unmanaged.length > 0) {
-    const subject = unmanaged.length === clusters.length ? 'and' : `· ${formatHeadlineNames(unmanaged)}`;
-    return `${all} ${destination} ${subject} ${selectPlural(unmanaged.length, 'has', 'have')} no monitoring or backups`;
+    const lack = `${selectPlural(unmanaged.length, 'has', 'have')} no monitoring or backups`;
+    if (unmanaged.length === clusters.length) return `${allNames} ${destination} and ${lack}`;
+    return `${allNames} ${destination} · ${formatHeadlineNames(unmanaged)} ${lack}`;
   }
-  if (phase === 'completed') return `${all} ${destination}`;
-  const notMigrated = `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  if (phase === 'completed') return `${allNames} ${destination}`;
+
+  const notMigrated = `${allNames} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
   if (phase === 'rejected') return `Rejected: ${notMigrated}`;
   if (phase === 'canceled') return `Canceled: ${notMigrated}`;
   if (phase === 'expired') return `Expired: ${notMigrated}`;
   if (phase === 'rolled-back') {
     return `Migration of ${formatHeadlineNames(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
   }
+
+  // The request is incomplete. A cluster that a hand-off has left unmanaged matters more than how many are done.
   const awaitingTakeover = unmanaged.filter((cluster) => cluster.phase === 'handed-off');
   if (awaitingTakeover.length > 0) return formatAwaitedTakeover(awaitingTakeover);
   if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;
+
   const handedOff = listClustersInPhase(status, 'handed-off');
   if (handedOff.length > 0) return `Moveout stopped migrating ${formatHeadlineNames(handedOff)}`;
   return notMigrated;

@@ -1,5 +1,6 @@
 /** Links or names the places that a reader is sent to. */
 
+import { uniq } from 'es-toolkit';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
 import { formatLink } from './blocks.ts';
@@ -10,8 +11,8 @@ import type { ViewContext } from './view-context.ts';
 type LinkContext = Pick<ViewContext, 'consoles'>;
 
 /** Formats `OCP hz` as a link to its console's start page. `undefined` is the target of a request that has none. */
-export function formatOcpLink(ocp: string | undefined, { consoles }: LinkContext): string {
-  return ocp === undefined ? 'the new OCP' : formatLink(consoles?.[ocp], `OCP ${ocp}`);
+export function formatOcpLink(ocpName: string | undefined, { consoles }: LinkContext): string {
+  return ocpName === undefined ? 'the new OCP' : formatLink(consoles?.[ocpName], `OCP ${ocpName}`);
 }
 
 /** Formats `task 4012 in OCP hz` as a link to its page. Without an ID, it points to the Task Center. */
@@ -20,8 +21,9 @@ export function formatTaskLink(
   context: LinkContext,
 ): string {
   if (id === undefined) return `the task in the Task Center of ${formatOcpLink(ocp, context)}`;
+
+  // OceanBase's deployer prints this address after a takeover. No other page of the console has a confirmed address.
   const url = context.consoles?.[ocp];
-  // OceanBase's deployer prints this address after a takeover. No other page has a confirmed one.
   return formatLink(url && `${url}/task/${id}`, `task ${id} in OCP ${ocp}`);
 }
 
@@ -29,9 +31,11 @@ export function formatTaskLink(
 export function formatHosts(names: readonly string[], clusterSpecs: readonly ClusterSpec[] = []): string {
   const hosts = clusterSpecs.flatMap(listSpecHosts);
   const items = names.map((name) => {
-    const [address, other] = new Set(hosts.filter((host) => host.name === name).map((host) => host.address));
-    const hasAddress = address !== undefined && address !== name && other === undefined;
-    return hasAddress ? `${formatCode(name)} (${escapeText(address, 60)})` : formatCode(name);
+    const [address, ...otherAddresses] = uniq(
+      hosts.filter((host) => host.name === name).map((host) => host.address),
+    );
+    if (address === undefined || address === name || otherAddresses.length > 0) return formatCode(name);
+    return `${formatCode(name)} (${escapeText(address, 60)})`;
   });
   return joinItems(items, items.length);
 }

@@ -55,6 +55,7 @@ export function formatOcps(names: readonly string[]): string {
   return joinItems(names.map((name) => `OCP ${name}`));
 }
 
+/** Formats a subtask's name in quotes, followed by its host if it has one. */
 export function formatSubtaskName({ name, host }: Pick<FailedSubtask, 'name' | 'host'>): string {
   return `"${escapeText(name, 100)}"${formatOnHost(host)}`;
 }

@@ -58,23 +58,35 @@ export function formatChannel(id: string): string {
   return /^[CGD][A-Z0-9]+$/.test(id) ? `<#${id}>` : escapeText(id);
 }
 
-/** Slack's limits, from the Block Kit reference. Lengths are in code points. */
+/** Slack's limits, each with its source. Lengths are in code points. */
 export const SLACK_LIMITS = {
+  /** See `ModalView.title` in `@slack/types`. */
   viewTitle: 24,
+  /** See `ModalView.submit` and `ModalView.close` in `@slack/types`. */
   viewButton: 24,
+  /** @see https://docs.slack.dev/reference/block-kit/blocks/section-block */
   sectionText: 3000,
+  /** @see https://docs.slack.dev/reference/block-kit/blocks/input-block */
   inputLabel: 2000,
+  /** @see https://docs.slack.dev/reference/block-kit/blocks/input-block */
   inputHint: 2000,
+  /** @see https://docs.slack.dev/reference/block-kit/block-elements/checkboxes-element */
   checkboxOptions: 10,
+  /** @see https://docs.slack.dev/reference/block-kit/block-elements/select-menu-element#static_select */
   selectOptions: 100,
+  /** @see https://docs.slack.dev/reference/block-kit/composition-objects/option-object */
   optionText: 75,
+  /** @see https://docs.slack.dev/reference/block-kit/composition-objects/option-object */
   optionDescription: 75,
+  /** @see https://docs.slack.dev/reference/block-kit/block-elements/button-element */
   buttonText: 75,
 } as const;
 
 /** Returns the length of a text in code points, which is how Slack counts. */
 export function getTextLength(text: string): number {
-  return text.length - (text.match(/[\u{10000}-\u{10FFFF}]/gu)?.length ?? 0);
+  // JavaScript counts a code point above U+FFFF, such as most emoji, as two.
+  const surrogatePairCount = text.match(/[\u{10000}-\u{10FFFF}]/gu)?.length ?? 0;
+  return text.length - surrogatePairCount;
 }
 
 /** Truncates text to `limit` code points, ending in `…`. Call it before escaping, or it may split an entity. */
@@ -84,21 +96,25 @@ export function truncate(text: string, limit: number): string {
   return codePoints.length <= limit ? text : `${codePoints.slice(0, limit - 1).join('')}…`;
 }
 
-/** Slack rejects the edit of a message whose `text` is longer. It is assumed to count bytes of UTF-8. */
+/**
+ * Slack rejects the edit of a message whose `text` is longer. It counts bytes of UTF-8, not characters, as measured in
+ * https://github.com/openclaw/openclaw/pull/115027.
+ */
 const MAX_FALLBACK_BYTES = 4_000;
 
 /** Truncates a message's fallback text to Slack's limit, ending in `…`. */
 export function truncateFallback(text: string): string {
   if (Buffer.byteLength(text) <= MAX_FALLBACK_BYTES) return text;
-  const { read } = new TextEncoder().encodeInto(
-    text,
-    new Uint8Array(MAX_FALLBACK_BYTES - Buffer.byteLength('…')),
-  );
+
+  // The encoder stops before the first character that does not fit whole, and reports how far it has read.
+  const availableBytes = new Uint8Array(MAX_FALLBACK_BYTES - Buffer.byteLength('…'));
+  const { read } = new TextEncoder().encodeInto(text, availableBytes);
   return `${text.slice(0, read)}…`;
 }
 
-/** Sentences, lines or paragraphs, some of which may be absent; see {@link compact}. */
-export type TextParts = readonly (string | false | undefined)[];
+/** A sentence, line or paragraph that may be absent; see {@link compact}. */
+export type TextPart = string | false | undefined;
+export type TextParts = readonly TextPart[];
 
 /** Removes `false`, `''` and `undefined`, so that a list can contain entries like `isNew && 'It is new.'`. */
 export function compact<T>(items: readonly (T | false | '' | undefined)[]): T[] {

@@ -1,3 +1,5 @@
+/** The labels, steps and warnings that the next steps of problems and follow-ups share. */
+
 import { isAtDestination } from '../../domain/status/request-status.ts';
 import { type ClusterStatus, listClustersInPhase, type Severity } from '../../domain/status/status.ts';
 import { formatTimeAgo } from './dates.ts';
@@ -23,13 +25,18 @@ export function formatNextStep(severity: Severity, steps: TextParts): string {
 
 /** Says who is finishing the migration of one of these clusters manually, and since when; `undefined` if no one is. */
 export function formatManualOwner(clusters: readonly ClusterStatus[], view: RequestView): string | undefined {
-  const open = listClustersInPhase({ clusters }, 'handed-off').filter(
+  const unfinished = listClustersInPhase({ clusters }, 'handed-off').filter(
     (cluster) => !isAtDestination(cluster, view.status),
   );
-  const { handedOffBy, endedAt, migrationIndex } = open.at(-1) ?? {};
-  if (handedOffBy === undefined || endedAt === undefined) return undefined;
-  const names = formatClusters(open.filter((cluster) => cluster.migrationIndex === migrationIndex));
-  return `${formatUser(handedOffBy, view)} has been working on the migration of ${names} manually since ${formatTimeAgo(endedAt, view)}.`;
+
+  // If several migrations were handed off, the sentence is about the last one in the request.
+  const last = unfinished.at(-1);
+  if (last?.handedOffBy === undefined || last.endedAt === undefined) return undefined;
+
+  const names = formatClusters(
+    unfinished.filter((cluster) => cluster.migrationIndex === last.migrationIndex),
+  );
+  return `${formatUser(last.handedOffBy, view)} has been working on the migration of ${names} manually since ${formatTimeAgo(last.endedAt, view)}.`;
 }
 
 /** Formats steps as lines, which are numbered if there are several. */
@@ -40,19 +47,23 @@ export function formatSteps(parts: TextParts): string {
 
 /** Lists the steps that leave a cluster with only one of the OCPs that manage it. */
 export function listReleaseSteps(
-  ocps: readonly string[],
+  ocpNames: readonly string[],
   context: ViewContext & Partial<RequestView>,
 ): string[] {
-  // After a rollback, the approval no longer says where the operators want the cluster.
-  const hasRollback = context.status?.decisions.some(({ action }) => action === 'roll-back');
-  const target = hasRollback ? undefined : ocps.find((ocp) => ocp === context.spec?.target);
-  const links = ocps.filter((ocp) => ocp !== target).map((ocp) => formatOcpLink(ocp, context));
+  const formatLinks = (names: readonly string[]) => names.map((name) => formatOcpLink(name, context));
   const release = 'open the cluster, click Migrate Cluster and make sure that no host is checked.';
-  if (target !== undefined) {
+
+  // If the approved target is among the OCPs, it keeps the cluster. After a rollback, however, the approval no
+  // longer says where the operators want the cluster.
+  const target = context.spec?.target;
+  const hasRollback = context.status?.decisions.some(({ action }) => action === 'roll-back');
+  if (target !== undefined && ocpNames.includes(target) && !hasRollback) {
+    const links = formatLinks(ocpNames.filter((name) => name !== target));
     return [`In ${links.join(' and ')}, ${release} Then only OCP ${target} manages it, as approved.`];
   }
+
   return [
-    `Decide which OCP must stop managing the cluster: ${links.join(' or ')}.`,
+    `Decide which OCP must stop managing the cluster: ${formatLinks(ocpNames).join(' or ')}.`,
     `In that OCP, ${release}`,
   ];
 }

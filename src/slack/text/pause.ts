@@ -26,27 +26,33 @@ export const CANARY_NOTICE = 'The request pauses after the first cluster, so tha
 
 /** Formats the lines of mrkdwn that follow the headline of a paused request. Empty if it is not paused. */
 export function formatPauseText(view: RequestView): string {
-  const { pauses } = view.status;
-  const texts = pauses.map((pause) => describePause(pause, view));
-  const [main] = texts;
+  const { status } = view;
+  const texts = status.pauses.map((pause) => describePause(pause, view));
+  const [main, ...others] = texts;
   if (main === undefined) return '';
-  const causes = texts.flatMap((text) => [text !== main && text.summary, text.cause]);
-  const steps = compact([...texts.map(({ check }) => check), main.decision]);
-  const urgent = listPlacementFollowUps(view.status);
-  const placementSteps = formatFollowUpSteps(
-    view,
-    urgent.length > 0 ? urgent : listClusterResults(view.status),
-  );
-  const nextStep =
-    placementSteps.length > 0
-      ? `*After that:* ${steps.join(' ')}`
-      : formatNextStep(view.status.severity, steps);
-  return compact([...causes, ...placementSteps, nextStep]).join('\n');
+
+  // A request can be paused for several reasons. The headline gives the main one, so only the others need a summary.
+  const causes = [main.cause, ...others.flatMap(({ summary, cause }) => [summary, cause])];
+
+  // One click on Resume ends all pauses, so the reader gets every check, but only one decision.
+  const resumeSteps = compact([...texts.map(({ check }) => check), main.decision]);
+
+  // Repairs come before resuming: first those of clusters that are not safely in one OCP, or else those of any
+  // result that is worse than what was approved.
+  const placementFollowUps = listPlacementFollowUps(status);
+  const followUps = placementFollowUps.length > 0 ? placementFollowUps : listClusterResults(status);
+  const repairSteps = formatFollowUpSteps(view, followUps);
+  const resumeLine =
+    repairSteps.length > 0
+      ? `*After that:* ${resumeSteps.join(' ')}`
+      : formatNextStep(status.severity, resumeSteps);
+
+  return compact([...causes, ...repairSteps, resumeLine]).join('\n');
 }
 
 /** The wording of one reason for a pause, as whole sentences. */
 interface PauseText {
-  /** Takes the place of the headline if that gives another reason. */
+  /** Names this reason. It is shown only if the headline names another one. */
   readonly summary?: string;
   readonly cause?: string | undefined;
   /** What to do before resuming. */
@@ -55,10 +61,12 @@ interface PauseText {
   readonly decision: string;
 }
 
+/** Words one reason for a pause: what has happened, what to check, and what to click afterward. */
 function describePause(pause: Pause, view: RequestView): PauseText {
   const { status, spec } = view;
   const resume = formatButtonReference('resume', status);
   const cancel = formatButtonReference('cancel', status);
+
   if (pause.reason === 'operator') {
     return {
       cause: `${formatMention(pause.by)} paused the request at ${formatTimeAgo(pause.since, view)}.`,
@@ -68,6 +76,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       ]).join(' '),
     };
   }
+
   if (pause.reason === 'unapproved-result') {
     return {
       summary: 'The request also paused after a problem with a migrated cluster.',
@@ -75,6 +84,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       decision: `Then click ${resume}.`,
     };
   }
+
   if (pause.reason === 'manual-first-backups') {
     return {
       cause:
@@ -83,6 +93,8 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       decision: `Then click ${resume}.`,
     };
   }
+
+  // Someone may have canceled the request in the meantime, so a user must confirm that it is still wanted.
   if (pause.reason === 'downtime') {
     const downtime =
       pause.downSince === undefined
@@ -94,6 +106,8 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       decision: `If the request is still wanted, click ${resume}. Otherwise, click ${cancel}.`,
     };
   }
+
+  // The last two reasons concern the migration that has just ended.
   const clusters = listMigrationClusters(status, pause.migrationIndex);
   const names = formatClusters(clusters);
   if (pause.reason === 'canary') {
@@ -103,6 +117,8 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       decision: `Then click ${resume}.`,
     };
   }
+
+  // That migration was rolled back, aborted or handed off, and the queued ones could fail in the same way.
   const lastProblem = clusters[0] && formatLastProblem(clusters[0], view);
   return {
     summary: `The request also paused because the migration of ${names} was ${formatSetback(clusters)}.`,
@@ -115,7 +131,10 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   };
 }
 
-/** Asks for what Moveout cannot see. OCP does not document whether log archiving survives a move. */
+/**
+ * Asks the reader to check what Moveout cannot see after the first migration. That includes log archiving, because
+ * OCP does not document whether it survives a move.
+ */
 function formatCanaryCheck(clusters: readonly ClusterStatus[], view: RequestView): string {
   const { target } = view.status;
   const names = formatClusters(clusters);
@@ -138,8 +157,12 @@ export function formatUpcomingPause({ status }: RequestView): string | undefined
   const { phase, pause, isCanaryPending } = status;
   if (phase === 'paused' || listClustersInPhase(status, 'queued').length === 0) return undefined;
   if (pause === undefined) return isCanaryPending ? CANARY_NOTICE : undefined;
-  const names = formatClusters(listActiveClusters(status));
-  if (names === '') return undefined;
+
+  // There is a reason to pause already, but it takes effect only when the active migration has ended.
+  const activeClusters = listActiveClusters(status);
+  if (activeClusters.length === 0) return undefined;
+
+  const names = formatClusters(activeClusters);
   return pause.reason === 'operator'
     ? `The request pauses after ${names}, as ${formatMention(pause.by)} asked.`
     : `The request pauses after ${names}.`;

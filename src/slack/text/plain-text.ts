@@ -1,5 +1,7 @@
 /** Converts Moveout's own mrkdwn to plain text, for a file. */
 
+import { uniq } from 'es-toolkit';
+
 const MENTION_PATTERN = /<@(\w+)>/g;
 const LINK_PATTERN = /<[^|>]*\|([^>]*)>/g;
 /** Matches a code span, or an asterisk that starts or ends bold text. */
@@ -8,10 +10,13 @@ const MARKUP_PATTERN = /`([^`]*)`|(?<![\p{L}\p{N}])\*|\*(?![\p{L}\p{N}])/gu;
 /** Lists the ID of each user whom a text mentions, once. */
 export function listMentionedUsers(mrkdwn: string): string[] {
   const ids = [...mrkdwn.matchAll(MENTION_PATTERN)].flatMap(([, id]) => id ?? []);
-  return [...new Set(ids)];
+  return uniq(ids);
 }
 
-/** Removes the markup, but not the asterisks of external text. A link becomes its label, and a mention the user's name or ID. */
+/**
+ * Removes the markup, but not the asterisks of external text. A link becomes its label, and a mention becomes the
+ * user's name or ID.
+ */
 export function toPlainText(mrkdwn: string, userNames: ReadonlyMap<string, string>): string {
   return mrkdwn
     .replaceAll(LINK_PATTERN, '$1')

@@ -1,34 +1,23 @@
 /** The wording of each problem code: what is wrong, and what to do next. */
 
-import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
-import type { ActionKind } from '../../domain/events/events.ts';
-import { listProblemActions, mayNeedHandOff, WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
+import { uniq } from 'es-toolkit';
+import { mayNeedHandOff } from '../../domain/status/advice.ts';
 import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
 import { isBriefOutage, isRetriedAutomatically, PROBLEMS } from '../../domain/status/problem-rules.ts';
-import { isOverride } from '../../domain/status/recovery-status.ts';
 import { getProblemSeverity, isEndangering } from '../../domain/status/severity.ts';
 import {
   isAtRisk,
   isUnmanaged,
   listActiveClusters,
-  listMigrationClusters,
   listMisplacedClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
-import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
-import { formatFailure } from './failures.ts';
-import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
-import {
-  formatClusters,
-  formatNames,
-  formatSubtaskName,
-  formatTarget,
-  joinItems,
-  selectPlural,
-} from './lists.ts';
-import { compact, type TextParts } from './mrkdwn.ts';
+import { formatOcpLink } from './links.ts';
+import { formatClusters, formatNames, formatSubtaskName, joinItems, selectPlural } from './lists.ts';
+import { compact, type TextPart, type TextParts } from './mrkdwn.ts';
 import { DELETE_WARNING, formatNextStep, listReleaseSteps, OLD_RECORD_WARNING } from './next-step.ts';
+import { createProblemPhrases, type ProblemPhrases } from './problem-phrases.ts';
 import { formatMissingBackups, listBackupSteps } from './strategies.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -38,12 +27,17 @@ export interface ProblemText {
   readonly nextStep: string;
 }
 
-/** All parts are sentences. The steps are one action and at most one alternative. */
+/**
+ * What is wrong, what to do, and a warning that gets a line of its own. All parts are sentences. The steps are one
+ * action and at most one alternative.
+ */
 type Explanation = [description: TextParts, steps: TextParts, warning?: string];
 type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
-type Phrases = ReturnType<typeof createPhrases>;
 
-type ProblemWording<Code extends ProblemCode> = (problem: ProblemWith<Code>, phrases: Phrases) => Explanation;
+type ProblemWording<Code extends ProblemCode> = (
+  problem: ProblemWith<Code>,
+  phrases: ProblemPhrases,
+) => Explanation;
 
 const CHECK_MOVEOUT = "Run `/moveout doctor`, and ask Moveout's administrator to check its log.";
 
@@ -66,23 +60,13 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       [`Fix what ${ocpLink} reported.`, retry, alternative],
     ];
   },
-  'credentials-rejected': ({ ocp, failure }, { names, detail, retryButton, alternative }) => [
-    [`OCP ${ocp} needs working credentials for ${names}.`, detail],
-    [
-      retryButton &&
-        `Click ${retryButton} and ${failure?.kind === 'wrong-ssh-credential' ? 'choose a working SSH credential' : 'enter the correct password'}.`,
-      // The other OCP would ask for the same password.
-      failure?.kind === 'wrong-proxyro-password'
-        ? 'If you do not know that password, set a new one only if no OBProxy uses the cluster. Otherwise, ask OceanBase support first, because a change can lock the OBProxy out.'
-        : alternative,
-    ],
-  ],
+  'credentials-rejected': describeRejectedCredentials,
   'record-exists': describeOldRecord,
-  'host-offline': (problem, { hostList, taskLink, retry, alternative }) => [
+  'host-offline': (problem, { formatHostList, taskLink, retry, alternative }) => [
     [
       `The ${nameTask(problem)} (${taskLink}) failed because ${formatNames(problem.hosts)} ${selectPlural(problem.hosts.length, 'is', 'are')} offline.`,
     ],
-    [`Start ${hostList(problem.hosts)}, because a replica may be down.`, retry, alternative],
+    [`Start ${formatHostList(problem.hosts)}, because a replica may be down.`, retry, alternative],
   ],
   'clock-skew': ({ ocp, task }, { detail, failedHosts, allHosts, ocpLink, taskLink, retry, alternative }) => [
     [`The clock check of ${task ? taskLink : ocpLink} failed.`, detail],
@@ -98,13 +82,11 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     [`Open ${taskLink}, and fix the cause.`, retry, alternative],
   ],
   'task-failed'(problem, { detail, failedHosts, taskLink, retry, alternative }) {
-    const names = new Set(problem.subtasks.map(({ name }) => formatSubtaskName({ name })));
-    const steps = joinItems([...names], 3);
+    const subtaskNames = uniq(problem.subtasks.map(({ name }) => formatSubtaskName({ name })));
+    const atSubtasks = subtaskNames.length > 0 ? ` at ${joinItems(subtaskNames, 3)}` : '';
+    const onHosts = failedHosts === '' ? '' : ` on ${failedHosts}`;
     return [
-      [
-        `The ${nameTask(problem)} failed${steps && ` at ${steps}`}${failedHosts && ` on ${failedHosts}`}.`,
-        detail,
-      ],
+      [`The ${nameTask(problem)} failed${atSubtasks}${onHosts}.`, detail],
       [`Open ${taskLink}, and fix the cause.`, retry, alternative],
     ];
   },
@@ -116,11 +98,12 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       alternativeButton && `Otherwise, click ${alternativeButton}.`,
     ],
   ],
-  'outcome-unknown': ({ ocp, operation }, { button, ocpLink, limit }) => [
+  'outcome-unknown': ({ ocp, operation }, { formatButton, ocpLink, waitLimit }) => [
     [`OCP ${ocp} did not respond to the ${operation} request.`],
     [
       `Look for the ${operation} in the Task Center of ${ocpLink}. If it is there, wait for it.`,
-      button('resend') && `If there is none by ${limit}, choose ${button('resend')} from the ⋯ menu.`,
+      formatButton('resend') &&
+        `If there is none by ${waitLimit}, choose ${formatButton('resend')} from the ⋯ menu.`,
     ],
   ],
   'listing-mismatch': ({ operation, ocp }, { names, detail, ocpLink, escalate }) => [
@@ -129,25 +112,25 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   ],
   'ocp-unreachable': describeUnreachableOcp,
   'ocp-inconclusive': describeInconclusiveOcp,
-  'non-ocp-failure': (_, { detail, manualLimit }) => [[detail], [CHECK_MOVEOUT, manualLimit]],
-  'hosts-not-deleted': ({ hosts }, { source, detail, ocpLink, hostList }) => [
+  'non-ocp-failure': (_, { detail, manualTakeover }) => [[detail], [CHECK_MOVEOUT, manualTakeover]],
+  'hosts-not-deleted': ({ hosts }, { source, detail, ocpLink, formatHostList }) => [
     [
       `OCP ${source} still lists ${hosts.length} of the cluster's hosts, so the takeover cannot start.`,
       detail,
     ],
-    [`On the *Hosts* page of ${ocpLink}, delete ${hostList(hosts)}. Moveout then continues.`],
+    [`On the *Hosts* page of ${ocpLink}, delete ${formatHostList(hosts)}. Moveout then continues.`],
     '*Never click Delete on the Clusters page: it destroys the data.*',
   ],
   'hosts-unreadable': (_, { source, detail, ocpLink, escalate }) => [
     [`Moveout cannot read OCP ${source}'s host list, so the takeover cannot start.`, detail],
     [`Check that the *Hosts* page opens in ${ocpLink}.`, escalate],
   ],
-  'backups-failed': ({ missingBackups }, { view, ocpLink, button }) => [
+  'backups-failed': ({ missingBackups }, { view, ocpLink, formatButton }) => [
     [formatMissingBackups(missingBackups, view)],
     listBackupSteps(missingBackups, {
       ocpLink,
-      retryButton: button('retry-backups'),
-      skipButton: button('skip-backups'),
+      retryButton: formatButton('retry-backups'),
+      skipButton: formatButton('skip-backups'),
     }),
   ],
   'managed-twice': (_, { view, status: { source, target = source } }) => [
@@ -172,17 +155,18 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     [`Open ${taskLink}.`, ifStuck],
   ],
   'no-progress': describeIdleMigration,
-  'storage-failed': (_, { detail, manualLimit }) => [
+  'storage-failed': (_, { detail, manualTakeover }) => [
     ['Moveout cannot start a takeover, because it cannot save its own data.', detail],
-    ["Ask Moveout's administrator to fix its storage.", manualLimit],
+    ["Ask Moveout's administrator to fix its storage.", manualTakeover],
   ],
-  'internal-error': (_, { manualLimit }) => [
+  'internal-error': (_, { manualTakeover }) => [
     ['Moveout hit an internal error and keeps retrying.'],
-    [CHECK_MOVEOUT, manualLimit],
+    [CHECK_MOVEOUT, manualTakeover],
   ],
 };
 
-function explain<Code extends ProblemCode>(problem: ProblemWith<Code>, phrases: Phrases): Explanation {
+function explain<Code extends ProblemCode>(problem: ProblemWith<Code>, phrases: ProblemPhrases): Explanation {
+  // The annotation lets the compiler see that the wording and the problem have the same code.
   const code: Code = problem.code;
   return PROBLEM_TEXTS[code](problem, phrases);
 }
@@ -190,29 +174,46 @@ function explain<Code extends ProblemCode>(problem: ProblemWith<Code>, phrases: 
 /** Formats a problem and its next step. The text refers only to buttons that the request offers for its migration. */
 export function formatProblem(problem: Problem, view: RequestView): ProblemText {
   const { status } = view;
-  const phrases = createPhrases(problem, view);
-  const [description, steps, warning] = explain(problem, phrases);
-  const retried = problem.retriedAt && `A retry at ${formatTime(problem.retriedAt, view)} did not help.`;
-  // The problem may be older than the outage.
-  const outageStep =
-    PROBLEMS[problem.code].recommended.length > 0 &&
-    status.recovery?.ocpsInDoubt.some((ocp) => ocp === getProblemOcp(problem)) &&
-    `First check that ${phrases.ocpLink} is running, because it no longer gives a clear answer.`;
-  const atRisk = isEndangering(problem, status) ? [] : listMisplacedClusters(status).filter(isAtRisk);
+  const phrases = createProblemPhrases(problem, view);
+  const [description, fixSteps, warning] = explain(problem, phrases);
+  const failedRetry = problem.retriedAt && `A retry at ${formatTime(problem.retriedAt, view)} did not help.`;
+
+  // A cluster that is not safely in one OCP comes first, unless this problem endangers a cluster itself.
+  const steps: TextPart[] = [];
+  const atRisk = listMisplacedClusters(status).filter(isAtRisk);
+  if (atRisk.length > 0 && !isEndangering(problem, status)) {
+    steps.push(`First get ${formatClusters(atRisk)} into exactly one OCP, as the request's card describes.`);
+  }
+
+  // A brief outage asks nothing of the reader unless it is critical. Any other problem gets the steps that fix it.
   const severity = getProblemSeverity(problem, status);
-  const ownSteps =
-    isBriefOutage(problem) && severity !== 'critical'
-      ? ['Wait while Moveout retries. It posts an alert if this lasts five minutes.']
-      : [outageStep, ...steps, formatRetryDeadline(problem, view), formatButtonWait(problem, status)];
-  const nextStep = formatNextStep(severity, [
-    atRisk.length > 0 &&
-      `First get ${formatClusters(atRisk)} into exactly one OCP, as the request's card describes.`,
-    ...ownSteps,
-  ]);
+  if (isBriefOutage(problem) && severity !== 'critical') {
+    steps.push('Wait while Moveout retries. It posts an alert if this lasts five minutes.');
+  } else {
+    steps.push(
+      formatOutageCheck(problem, phrases),
+      ...fixSteps,
+      formatRetryDeadline(problem, view),
+      formatButtonWait(problem, status),
+    );
+  }
+
   return {
-    problem: compact([...description, retried]).join(' '),
-    nextStep: compact([nextStep, warning]).join('\n'),
+    problem: compact([...description, failedRetry]).join(' '),
+    nextStep: compact([formatNextStep(severity, steps), warning]).join('\n'),
   };
+}
+
+/**
+ * Asks the reader to check a problem's OCP before the recommended click; `undefined` unless that OCP is in doubt.
+ * For example, a takeover fails in sh, and sh goes down later. The problem's own wording knows nothing of the outage.
+ */
+function formatOutageCheck(problem: Problem, { status, ocpLink }: ProblemPhrases): string | undefined {
+  const recommendsClick = PROBLEMS[problem.code].recommended.length > 0;
+  const isOcpInDoubt = status.recovery?.ocpsInDoubt.some((ocpName) => ocpName === getProblemOcp(problem));
+  if (!recommendsClick || !isOcpInDoubt) return undefined;
+
+  return `First check that ${ocpLink} is running, because it no longer gives a clear answer.`;
 }
 
 /** Says when Moveout gives a blocked migration up; `undefined` for any other problem. */
@@ -222,65 +223,13 @@ export function formatRetryDeadline(problem: Problem, view: RequestView): string
   return `Moveout ${activity} until ${formatTime(problem.retryUntil, view)}, and then gives up.`;
 }
 
-/** Says when a stalled migration gets its buttons; `undefined` unless they now act on another one. */
+/**
+ * Tells the reader that a stalled migration has no buttons yet, because the recovery buttons act only on the active
+ * migration. Returns `undefined` for the active migration, and for a problem that is not a stall.
+ */
 function formatButtonWait({ state, migrationIndex }: Problem, status: RequestStatus): string | undefined {
   if (state !== 'stalled' || migrationIndex === status.activeMigrationIndex) return undefined;
   return `This migration gets its buttons once you have dealt with ${formatClusters(listActiveClusters(status))}.`;
-}
-
-/** Creates the parts that the wordings share. One that refers to a button is `false` if the migration does not have it. */
-function createPhrases(problem: Problem, view: RequestView) {
-  const { status, spec } = view;
-  const { migrationIndex, state, since, failure, task } = problem;
-  const clusters = listMigrationClusters(status, migrationIndex);
-  const subject = clusters.find(({ key }) => 'cluster' in problem && key === problem.cluster);
-  const ocp = getProblemOcp(problem) ?? findFailureOcp(failure) ?? status.source;
-  const hostList = (names: readonly string[]) => formatHosts(names, spec.migrations[migrationIndex]);
-  const failedHosts = 'subtasks' in problem ? problem.subtasks.flatMap(({ host }) => host ?? []) : [];
-  const button = (kind: ActionKind) =>
-    listProblemActions(problem, status).includes(kind) && formatButtonReference(kind, status);
-  const retryButton = button(state === 'blocked' ? 'retry-blocked' : 'retry');
-  const rollBackButton = !isOverride('roll-back', status) && button('roll-back');
-  const forwardButton = !isOverride('roll-forward', status) && button('roll-forward');
-  const alternativeButton = rollBackButton || forwardButton;
-  const waitingSince = new Date(problem.firstStallAt ?? since ?? view.now);
-  const limit = formatTime(new Date(waitingSince.getTime() + WAIT_LIMIT_MINUTES * 60_000), view);
-  const ifNotFixed = isEndangering(problem, status)
-    ? `If this lasts past ${limit}`
-    : 'If you cannot fix this';
-  const escalate = `${ifNotFixed}, contact OCP ${ocp}'s administrator.`;
-  return {
-    view,
-    status,
-    source: status.source,
-    clusters,
-    names: formatClusters(subject === undefined ? clusters : [subject]),
-    detail: formatFailure(failure),
-    limit,
-    ocpLink: formatOcpLink(ocp, view),
-    taskLink: formatTaskLink(task ?? { ocp }, view),
-    hostList,
-    allHosts: formatNames([
-      ...new Set(spec.migrations[migrationIndex]?.flatMap(listSpecHosts).map(({ name }) => name)),
-    ]),
-    failedHosts: hostList([...new Set(failedHosts)]),
-    button,
-    retryButton,
-    alternativeButton,
-    retry: retryButton && `Then click ${retryButton}.`,
-    alternative: alternativeButton
-      ? `${ifNotFixed}, click ${alternativeButton}.`
-      : state !== 'blocked' && escalate,
-    escalate,
-    ifStuck: `If its log shows no progress, contact OCP ${ocp}'s administrator.`,
-    manualLimit:
-      getProblemSeverity(problem, status) === 'critical' &&
-      `If neither console lists the cluster at ${limit}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.\n${DELETE_WARNING}`,
-  };
-}
-
-function findFailureOcp({ ocp, cause }: Problem['failure'] = {}): string | undefined {
-  return cause !== undefined && 'ocp' in cause ? cause.ocp : ocp;
 }
 
 /** Names the task that failed. A move-out is rolled back within its own task. */
@@ -288,96 +237,144 @@ function nameTask({ operation, isReturning }: ProblemWith<'task-failed' | 'host-
   return operation === 'move-out' && isReturning ? 'rollback' : operation;
 }
 
+/** Explains that an OCP needs another password or SSH credential, which the user supplies after clicking Retry. */
+function describeRejectedCredentials(
+  { ocp, failure }: ProblemWith<'credentials-rejected'>,
+  { names, detail, retryButton, alternative }: ProblemPhrases,
+): Explanation {
+  const description = [`OCP ${ocp} needs working credentials for ${names}.`, detail];
+  const fix =
+    failure?.kind === 'wrong-ssh-credential'
+      ? 'choose a working SSH credential'
+      : 'enter the correct password';
+  const retry = retryButton && `Click ${retryButton} and ${fix}.`;
+
+  // Turning to the other OCP is no alternative here, because it would ask for the same password.
+  if (failure?.kind === 'wrong-proxyro-password') {
+    const resetAdvice =
+      'If you do not know that password, set a new one only if no OBProxy uses the cluster. Otherwise, ask OceanBase support first, because a change can lock the OBProxy out.';
+    return [description, [retry, resetAdvice]];
+  }
+  return [description, [retry, alternative]];
+}
+
+/** Explains that an OCP refuses a takeover because it still has a stale record of the cluster. */
 function describeOldRecord(
   { ocp, failure, isReturning }: ProblemWith<'record-exists'>,
-  { names, detail, ocpLink, retry, alternative, alternativeButton }: Phrases,
+  { names, detail, ocpLink, retry, alternative, alternativeButton }: ProblemPhrases,
 ): Explanation {
   const description = [
     `OCP ${ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
     detail,
   ];
-  // OCP documents a harmless deletion only for the status Moved Out ("Migrate a cluster").
-  const [cleanup, warning] =
-    failure?.cause?.code === 'stale-record' && failure.cause.status === 'moved-out'
-      ? [
-          `Delete that old record in ${ocpLink}.`,
-          '*Deleting anything other than the old record destroys the data.*',
-        ]
-      : [`Ask OceanBase support how to clear the old record in ${ocpLink}.`, OLD_RECORD_WARNING];
-  // A cluster is returning because the other OCP has failed already.
-  const steps =
-    alternativeButton && !isReturning ? [`Click ${alternativeButton}.`] : [cleanup, retry, alternative];
-  return [description, steps, warning];
+
+  // OCP documents a harmless deletion only for a record with the status Moved Out ("Migrate a cluster").
+  const isSafeToDelete = failure?.cause?.code === 'stale-record' && failure.cause.status === 'moved-out';
+  const warning = isSafeToDelete
+    ? '*Deleting anything other than the old record destroys the data.*'
+    : OLD_RECORD_WARNING;
+
+  // Sending the cluster to the other OCP leaves the record alone. That is no way out for a cluster that is
+  // returning to its source, because the other OCP has already failed to take it over.
+  if (alternativeButton && !isReturning) return [description, [`Click ${alternativeButton}.`], warning];
+
+  const cleanup = isSafeToDelete
+    ? `Delete that old record in ${ocpLink}.`
+    : `Ask OceanBase support how to clear the old record in ${ocpLink}.`;
+  return [description, [cleanup, retry, alternative], warning];
 }
 
-function describeUnreachableOcp({ ocp }: ProblemWith<'ocp-unreachable'>, phrases: Phrases): Explanation {
-  const { target, progress } = phrases.status;
-  return [
-    // OCP may well have responded, for example by rejecting the login. The detail says what happened.
-    [
-      `Moveout cannot read OCP ${ocp}.`,
-      phrases.detail,
-      ocp === target && progress.done > 0 && `The migrated clusters depend on OCP ${ocp} too.`,
-    ],
-    [
-      `Check ${phrases.ocpLink}, and fix the cause. Moveout then continues.`,
-      formatOutageAdvice(ocp, phrases),
-    ],
+/** Explains that Moveout's reads of an OCP fail. */
+function describeUnreachableOcp(
+  { ocp }: ProblemWith<'ocp-unreachable'>,
+  phrases: ProblemPhrases,
+): Explanation {
+  const { status, detail, ocpLink } = phrases;
+  const hasMigratedClusters = ocp === status.target && status.progress.done > 0;
+
+  // The text does not claim that the OCP is down. It may have responded, for example by rejecting the login, and
+  // the detail says what happened.
+  const description: TextParts = [
+    `Moveout cannot read OCP ${ocp}.`,
+    detail,
+    hasMigratedClusters && `The migrated clusters depend on OCP ${ocp} too.`,
   ];
+  const fix = `Check ${ocpLink}, and fix the cause. Moveout then continues.`;
+  return [description, [fix, formatOutageAdvice(ocp, phrases)]];
 }
 
-function describeInconclusiveOcp(problem: ProblemWith<'ocp-inconclusive'>, phrases: Phrases): Explanation {
+/** Explains that an OCP responds, but that its responses do not show whether it has the cluster. */
+function describeInconclusiveOcp(
+  problem: ProblemWith<'ocp-inconclusive'>,
+  phrases: ProblemPhrases,
+): Explanation {
   const { ocp } = problem;
-  const { status, names, detail, ocpLink, button } = phrases;
-  const handOffButton = mayNeedHandOff(problem, status) && button('hand-off');
-  return [
-    [detail || `OCP ${ocp} gives no clear answer.`],
-    [
-      `Check ${names} in ${ocpLink}.`,
-      handOffButton
-        ? `Only if its Task Center shows that its last cluster has moved out, and Moveout still waits, choose ${handOffButton} from the ⋯ menu.`
-        : formatOutageAdvice(ocp, phrases),
-    ],
-  ];
+  const { status, names, detail, ocpLink, formatButton } = phrases;
+  const description = [detail || `OCP ${ocp} gives no clear answer.`];
+  const check = `Check ${names} in ${ocpLink}.`;
+
+  // A source that has released its last cluster lists nothing, just like one that is restarting. Without a target,
+  // a hand-off may then be the only way to end the migration.
+  const handOffButton = mayNeedHandOff(problem, status) && formatButton('hand-off');
+  if (handOffButton) {
+    const handOff = `Only if its Task Center shows that its last cluster has moved out, and Moveout still waits, choose ${handOffButton} from the ⋯ menu.`;
+    return [description, [check, handOff]];
+  }
+  return [description, [check, formatOutageAdvice(ocp, phrases)]];
 }
 
-/** Another destination helps only if the OCP that is out is the one that should take the clusters over. */
-function formatOutageAdvice(ocp: string, { status, clusters, alternative, escalate }: Phrases): string {
+/**
+ * Says what to do if an OCP's outage lasts. Turning to the other OCP helps only if an unmanaged cluster is waiting
+ * for the OCP that is out. Otherwise, the reader is sent to that OCP's administrator.
+ */
+function formatOutageAdvice(
+  ocpName: string,
+  { status, clusters, alternative, escalate }: ProblemPhrases,
+): string {
   const destination = status.recovery?.isReturning ? status.source : status.target;
-  return (ocp === destination && clusters.some(isUnmanaged) && alternative) || escalate;
+  const isTakeoverHeldUp = ocpName === destination && clusters.some(isUnmanaged);
+  return isTakeoverHeldUp && alternative ? alternative : escalate;
 }
 
+/** Explains the watchdog's alert. A failure has an `origin` only if it did not come from an OCP. */
 function describeIdleMigration(
   { failure }: Problem,
-  { detail, ocpLink, escalate, manualLimit }: Phrases,
+  { detail, ocpLink, escalate, manualTakeover }: ProblemPhrases,
 ): Explanation {
   return [
     ['Moveout has seen no progress for more than two minutes.', detail],
-    failure?.origin === undefined ? [`Check that ${ocpLink} works.`, escalate] : [CHECK_MOVEOUT, manualLimit],
+    failure?.origin === undefined
+      ? [`Check that ${ocpLink} works.`, escalate]
+      : [CHECK_MOVEOUT, manualTakeover],
   ];
 }
 
-function describeOtherOcp(_: Problem, { view, clusters, button }: Phrases): Explanation {
+/** Explains that someone has taken a migration's cluster over in an OCP that is neither its source nor its target. */
+function describeOtherOcp(_: Problem, { view, clusters, formatButton }: ProblemPhrases): Explanation {
   // The description of an ended migration's problem must not depend on what has happened since.
   if (clusters.some(({ endedAt }) => endedAt !== undefined)) {
     return [['Someone moved a cluster to an OCP that is not part of this request.'], []];
   }
+
+  // The text names the clusters that are there, and the OCP if Moveout knows which one it is.
   const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
-  const unmanaged = clusters.filter(isUnmanaged);
   const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
-  const handOff = button('hand-off');
   const management = elsewhere[0]?.management;
-  const ocp =
+  const ocpLink =
     management?.kind === 'elsewhere' && management.ocp ? formatOcpLink(management.ocp, view) : 'another OCP';
-  return [
-    [`Someone moved ${taken} to ${ocp}, which is not part of this request.`],
-    [
-      `Find out whether ${taken} should stay there.`,
-      unmanaged.length > 0 &&
-        `If so, open Clusters in that OCP and take over ${formatClusters(unmanaged)} too.`,
-      handOff && (unmanaged.length > 0 ? `Then click ${handOff}.` : `If so, click ${handOff}.`),
-      `If not, move ${taken} out of that OCP with Migrate Cluster.`,
-    ],
-    DELETE_WARNING,
-  ];
+  const description = [`Someone moved ${taken} to ${ocpLink}, which is not part of this request.`];
+
+  // If they should stay there, the migration's unmanaged clusters must follow them before the hand-off.
+  const steps = [`Find out whether ${taken} should stay there.`];
+  const unmanaged = clusters.filter(isUnmanaged);
+  const handOffButton = formatButton('hand-off');
+  if (unmanaged.length > 0) {
+    steps.push(`If so, open Clusters in that OCP and take over ${formatClusters(unmanaged)} too.`);
+    if (handOffButton) steps.push(`Then click ${handOffButton}.`);
+  } else if (handOffButton) {
+    steps.push(`If so, click ${handOffButton}.`);
+  }
+  steps.push(`If not, move ${taken} out of that OCP with Migrate Cluster.`);
+
+  return [description, steps, DELETE_WARNING];
 }

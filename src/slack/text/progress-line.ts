@@ -38,10 +38,12 @@ export function formatProgressBar({ done, total }: RequestStatus['progress']): s
 export function formatProgressLine(view: RequestView): string {
   const { status } = view;
 
+  // The clusters of a migration all move out before the first is taken over, so it is moving out while any of them is.
   const active = listActiveClusters(status);
-  // The clusters of a migration all move out before the first is taken over.
-  const phase = active.find((cluster) => cluster.phase === 'moving-out')?.phase ?? active[0]?.phase;
+  const isMovingOut = active.some((cluster) => cluster.phase === 'moving-out');
+  const phase = isMovingOut ? 'moving-out' : active[0]?.phase;
   const activity = phase && ACTIVITIES[phase];
+
   return compact([
     formatProgressCount(status),
     activity && `Now: ${formatClusters(active)} (${activity})`,
@@ -55,18 +57,24 @@ function formatQueue(queued: readonly ClusterStatus[]): string | undefined {
   return `Queued: ${queued.length > MAX_LIST_LENGTH ? formatCount(queued.length, 'cluster') : formatClusters(queued)}`;
 }
 
-/** Counts the clusters that fit into the next permitted hours, if the request needs more than one night. */
+/**
+ * Counts the queued clusters that fit into the next permitted hours, such as `Tonight: 12 more`. Returns `undefined`
+ * if none does, if one night is enough for the request, or if the estimate is too uncertain.
+ */
 function formatTonight({ status: { estimate }, now }: RequestView, activeCount: number): string | undefined {
-  const [night, nextNight] = estimate?.nights ?? [];
-  if (night === undefined || nextNight === undefined || estimate?.isLowerBound || estimate?.isGuess) {
-    return undefined;
-  }
-  const count = night.clusters - activeCount;
-  if (count <= 0) return undefined;
-  return `${Date.parse(night.startsAt) - now.getTime() < HALF_DAY_MS ? 'Tonight' : 'Next night'}: ${count} more`;
+  if (estimate === undefined || estimate.isLowerBound || estimate.isGuess) return undefined;
+
+  const [night, nextNight] = estimate.nights;
+  if (night === undefined || nextNight === undefined) return undefined;
+
+  const queuedCount = night.clusters - activeCount;
+  if (queuedCount <= 0) return undefined;
+
+  const startsInMs = Date.parse(night.startsAt) - now.getTime();
+  return `${startsInMs < HALF_DAY_MS ? 'Tonight' : 'Next night'}: ${queuedCount} more`;
 }
 
-/** A request that waits for a user has no ETA. */
+/** Formats when a request should end; `undefined` if that would be a guess, or if the request waits for a user. */
 function formatEta(view: RequestView): string | undefined {
   // The demo takes seconds, which is less than the smallest step of an estimate.
   if (view.isDemo) return undefined;
@@ -100,8 +108,10 @@ type StepTexts = readonly [done: string, doing: string, pending: string];
 
 /** Names a step in each of its states. */
 export function describeStep({ kind, hosts = [] }: ProgressStep, { status }: RequestView): StepTexts {
-  const [source, target] = [`OCP ${status.source}`, `OCP ${status.target}`];
+  const source = `OCP ${status.source}`;
+  const target = `OCP ${status.target}`;
   const deletion = `hosts from ${source}'s inventory (the servers keep running)`;
+
   const texts: Record<ProgressStep['kind'], StepTexts> = {
     preflight: ['Preflight checks passed', 'Running preflight checks', 'Run preflight checks'],
     credentials: [

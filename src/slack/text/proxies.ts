@@ -4,6 +4,7 @@
  * The console steps follow "Move out an OBProxy cluster" in https://github.com/oceanbase/ocp-doc.
  */
 
+import { partition, uniq } from 'es-toolkit';
 import { isSameServer, type ProxyServer } from '../../domain/cluster/proxy.ts';
 import {
   dependsOnRetainedRecords,
@@ -30,6 +31,7 @@ const MAX_PROXY_LINES = 5;
 /** The most servers that such a line names. Details has all of them. */
 const MAX_SERVERS = 12;
 
+/** Accompanies the instructions for moving an OBProxy, on a line of its own. */
 export const RESTART_RULE =
   '*Do not restart an OBProxy between its move-out and its takeover*, or applications lose the database.';
 
@@ -40,7 +42,8 @@ export function formatRestartWarning(
 ): string | undefined {
   if (proxies.length === 0) return undefined;
 
-  const [verb, pronoun] = proxies.length === 1 ? ['has', 'it'] : ['have', 'them'];
+  const verb = selectPlural(proxies.length, 'has', 'have');
+  const pronoun = selectPlural(proxies.length, 'it', 'them');
   return `${formatProxies(proxies)} ${verb} left OCP ${view.status.source}. *Do not restart ${pronoun}* before the takeover, or applications lose the database.`;
 }
 
@@ -77,19 +80,23 @@ function formatMoveOutSteps(proxies: Proxies, view: RequestView): string {
 /** Formats the follow-up of OBProxies whose move-out Moveout has asked for, now or earlier. */
 export function formatRequestedProxies(proxies: Proxies, view: RequestView): string {
   const { proxyWait, source, endedAt } = view.status;
-  const withdrawn = proxies.filter(({ name }) => !proxyWait?.proxies.includes(name));
+  const [awaited, withdrawn] = partition(proxies, ({ name }) => proxyWait?.proxies.includes(name) === true);
 
   const lines: string[] = [];
-  if (proxyWait !== undefined && withdrawn.length < proxies.length) {
+  if (proxyWait !== undefined && awaited.length > 0) {
     lines.push(`${formatMoveOutHeadline(proxyWait.until, view)}.`);
   }
+
+  // Moveout no longer waits for these, but someone may still act on its earlier message.
   if (withdrawn.length > 0) {
-    const ending =
-      endedAt === undefined
-        ? ' until Moveout asks again.'
-        : '. Make sure that no one has started the move-out, and then close this follow-up.';
-    lines.push(`Leave ${formatProxies(withdrawn)} in OCP ${source}${ending}`);
+    const leave = `Leave ${formatProxies(withdrawn)} in OCP ${source}`;
+    if (endedAt === undefined) {
+      lines.push(`${leave} until Moveout asks again.`);
+    } else {
+      lines.push(`${leave}. Make sure that no one has started the move-out, and then close this follow-up.`);
+    }
   }
+
   return [...lines, RESTART_RULE].join('\n');
 }
 
@@ -97,6 +104,8 @@ export function formatRequestedProxies(proxies: Proxies, view: RequestView): str
 export function formatLeftBehindProxies(proxies: Proxies, view: RequestView): string {
   const { source, target, endedAt } = view.status;
   const retention = formatRetention(proxies, view);
+
+  // The instructions for the move appear only once the request has ended.
   if (endedAt === undefined) {
     return compact([
       `Leave ${formatProxies(proxies)} in OCP ${source} while this request is open.`,
@@ -104,20 +113,22 @@ export function formatLeftBehindProxies(proxies: Proxies, view: RequestView): st
     ]).join('\n');
   }
 
+  // An OBProxy that must stay gets the reason. The others get the steps for both the move-out and the takeover.
   const ready = proxies.filter((proxy) => formatMoveOutObstacle(proxy, view) === undefined);
   const lines = formatMoveOutObstacles(proxies, view);
   if (ready.length > 0) {
-    const paging =
+    const onCallNotice =
       target === undefined
         ? ''
         : ' Tell whoever is on call first, because Moveout alerts until the takeover.';
     lines.push(
-      `Move ${formatProxies(ready)} to ${formatTarget(view.status)} soon, in one sitting and in a quiet hour.${paging}`,
+      `Move ${formatProxies(ready)} to ${formatTarget(view.status)} soon, in one sitting and in a quiet hour.${onCallNotice}`,
       formatMoveOutSteps(ready, view),
       ...formatTakeoverSteps(ready, target, view),
       RESTART_RULE,
     );
   }
+
   return compact([...lines, retention]).join('\n');
 }
 
@@ -143,23 +154,30 @@ function formatMoveOutObstacle(proxy: ProxyStatus, view: RequestView): string | 
 /** Formats the follow-up of OBProxies that no OCP lists. */
 export function formatMovedOutProxies(proxies: Proxies, view: RequestView): string {
   const { source, target, endedAt } = view.status;
-  const ready = proxies.filter((proxy) => formatAwaitedClusters(proxy, 'take over', view) === undefined);
-  const waiting = proxies.filter((proxy) => !ready.includes(proxy));
+
+  // An OBProxy can be taken over only after all of its clusters. One that must wait gets a line that names them.
+  const [ready, waiting] = partition(
+    proxies,
+    (proxy) => formatAwaitedClusters(proxy, 'take over', view) === undefined,
+  );
+  const lines = formatTakeoverObstacles(waiting, view);
+
+  // If the request has ended with all clusters of an OBProxy still in the source, the OBProxy can return there.
   const returnable = waiting.filter(
     ({ serves, clustersInSource }) =>
       serves.length > 0 && serves.every((key) => clustersInSource.includes(key)),
   );
-
-  const lines = formatTakeoverObstacles(waiting, view);
   if (endedAt !== undefined && returnable.length > 0) {
     lines.push(
       `If the clusters will not be migrated now, take over ${formatProxies(returnable)} in OCP ${source} again.`,
       ...formatTakeoverSteps(returnable, source, view),
     );
   }
+
   if (ready.length > 0) {
     lines.push(`Take over ${formatProxies(ready)}.`, ...formatTakeoverSteps(ready, target, view));
   }
+
   return compact([
     formatTakeoverDoubt(proxies),
     ...lines,
@@ -173,7 +191,7 @@ export function formatTakeoverDoubt(proxies: Proxies): string | undefined {
   const doubtful = proxies.filter(mayHaveUnseenTakeover);
   if (doubtful.length === 0) return undefined;
 
-  const unreadOcps = [...new Set(doubtful.flatMap(({ check }) => check?.unreadOcps ?? []))];
+  const unreadOcps = uniq(doubtful.flatMap(({ check }) => check?.unreadOcps ?? []));
   const cause =
     unreadOcps.length > 0
       ? `cannot read the OBProxies of ${formatOcps(unreadOcps)}`
@@ -200,16 +218,25 @@ function formatAwaitedClusters(
   return `${clauses.join(', and ')}. ${subject} must be migrated before you ${verb} ${formatProxies([proxy])}.`;
 }
 
-/** The source forgets an OBProxy's servers and mode when it moves out, so the steps include them. */
+/**
+ * Formats how to take OBProxies over in an OCP, which is `undefined` if the request has no target. The source forgets
+ * an OBProxy's servers and mode when it moves out, so the steps include them.
+ */
 function formatTakeoverSteps(proxies: Proxies, ocpName: string | undefined, view: RequestView): string[] {
-  const isUnobservable = ocpName === undefined || proxies.some(({ servers }) => servers.length === 0);
+  const forEach = proxies.length > 1 ? ' for each' : '';
+  const instruction = `In ${formatOcpLink(ocpName, view)}, open or create an OBProxy cluster${forEach} with the same startup mode, link the clusters that *Details* lists, and click Take over OBProxy. *That can interrupt connections.*`;
+
+  const settings = formatEach(proxies, ({ name, workMode, servers }) => {
+    const mode = workMode === undefined ? 'unknown' : formatCode(workMode);
+    return `• ${formatCode(name)} · Mode: ${mode} · Servers: ${formatServers(servers, MAX_SERVERS) || 'unknown'}`;
+  });
+
+  // Moveout recognizes a takeover by the OBProxy's servers, and only in an OCP that it knows.
+  const mayMissTakeover = ocpName === undefined || proxies.some(({ servers }) => servers.length === 0);
   return compact([
-    `In ${formatOcpLink(ocpName, view)}, open or create an OBProxy cluster${proxies.length > 1 ? ' for each' : ''} with the same startup mode, link the clusters that *Details* lists, and click Take over OBProxy. *That can interrupt connections.*`,
-    ...formatEach(proxies, ({ name, workMode, servers }) => {
-      const mode = workMode === undefined ? 'unknown' : formatCode(workMode);
-      return `• ${formatCode(name)} · Mode: ${mode} · Servers: ${formatServers(servers, MAX_SERVERS) || 'unknown'}`;
-    }),
-    isUnobservable && 'Moveout may not see the takeover, so close this follow-up afterward.',
+    instruction,
+    ...settings,
+    mayMissTakeover && 'Moveout may not see the takeover, so close this follow-up afterward.',
   ]);
 }
 
@@ -223,6 +250,7 @@ export function formatMismatchedProxies(proxies: Proxies, view: RequestView): st
   ]).join('\n');
 }
 
+/** Says in which OCPs the last check has found an OBProxy's servers and its clusters, in one line each. */
 function formatWhereabouts({ name, servers, serves, check }: ProxyStatus, view: RequestView): string {
   const locateServer = (server: ProxyServer) => {
     const listings = check?.servers.filter((listed) => isSameServer(listed, server)) ?? [];
@@ -233,6 +261,7 @@ function formatWhereabouts({ name, servers, serves, check }: ProxyStatus, view: 
     return formatOcps(listings.map(({ ocp }) => ocp));
   };
 
+  // Servers or clusters that are in the same place are named together.
   const serverPlaces = groupBy(servers, locateServer).map(
     (group) => `${formatServers(group)} in ${locateServer(group[0]) || 'no OCP that Moveout could read'}`,
   );

@@ -1,5 +1,6 @@
 /** The wording of backup strategies: their previous settings, why one is missing, and what to do about that. */
 
+import { uniq } from 'es-toolkit';
 import type { PermanentObstacle } from '../../domain/backup/backup-obstacle.ts';
 import { type BackupRemedy, listBackupRemedies } from '../../domain/backup/backup-remedy.ts';
 import type { PreviousStrategy } from '../../domain/backup/previous-strategy.ts';
@@ -47,13 +48,17 @@ export function formatAllStrategies(view: RequestView): string[] {
   );
 }
 
-/** Says why a strategy is missing, but only while a stall or a follow-up keeps that knowledge current. */
+/**
+ * Says why a strategy is missing. Returns `undefined` unless a stall or a follow-up concerns it, because only then does
+ * Moveout keep checking it. Otherwise, someone may have set it up since.
+ */
 function explainIfMissing(
   { key, strategyStates }: ClusterStatus,
   scope: string,
   view: RequestView,
 ): string | undefined {
   const { problems, followUps, target } = view.status;
+
   const stalled = problems
     .flatMap((problem) => (problem.code === 'backups-failed' ? problem.missingBackups : []))
     .find((missing) => missing.cluster === key && missing.scope === scope);
@@ -95,8 +100,14 @@ function formatBackupsOff(missing: readonly MissingBackup[], { status }: Request
 }
 
 /** Says why a strategy is not on; `undefined` if there is nothing to add. */
-function explainState(state: StrategyState, ocp: string | undefined, view: RequestView): string | undefined {
-  const formatTask = (id: number) => (ocp === undefined ? `task ${id}` : formatTaskLink({ ocp, id }, view));
+function explainState(
+  state: StrategyState,
+  ocpName: string | undefined,
+  view: RequestView,
+): string | undefined {
+  const formatTask = (id: number) =>
+    ocpName === undefined ? `task ${id}` : formatTaskLink({ ocp: ocpName, id }, view);
+
   switch (state.kind) {
     case 'on':
     case 'unneeded':
@@ -138,10 +149,12 @@ export function listBackupSteps(
   missing: readonly MissingBackup[],
   { ocpLink, retryButton, skipButton }: StallControls,
 ): TextParts {
-  const page = `${ocpLink}, under Backup & Recovery`;
   const remedies = listBackupRemedies(missing);
+  const page = `${ocpLink}, under Backup & Recovery`;
   const where = `in ${page}, with the settings in the thread`;
   const manualStep = `Set up the backups ${where}.`;
+
+  // The manual setup is also the fallback for a retry, unless it is already a step of its own.
   const fallback = remedies.includes('create-strategy') ? '' : ` If that fails, set up the backups ${where}.`;
   const steps: Readonly<Record<BackupRemedy, string>> = {
     'retry-backups': retryButton ? `Fix the cause, and click ${retryButton}.${fallback}` : manualStep,
@@ -153,10 +166,11 @@ export function listBackupSteps(
     'check-ocp': `Check that ${ocpLink} works.`,
   };
 
-  // In these cases, Moveout cannot see that someone has set the backups up in the console.
+  // After a failed task, or if it cannot read a strategy, Moveout cannot see that someone has set the backups up in
+  // the console. The reader then needs another way to end the stall.
   const mayMissRepair = remedies.includes('retry-task') || remedies.includes('check-strategy');
   return [
-    ...new Set(remedies.map((remedy) => steps[remedy])),
+    ...uniq(remedies.map((remedy) => steps[remedy])),
     'Moveout then continues.',
     mayMissRepair &&
       skipButton &&

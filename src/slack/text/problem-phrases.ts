@@ -1,0 +1,151 @@
+/** The names, links and sentences from which `problems.ts` builds the wording of each problem. */
+
+import { uniq } from 'es-toolkit';
+import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
+import type { ActionKind } from '../../domain/events/events.ts';
+import { listProblemActions, WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
+import { getProblemOcp, type Problem } from '../../domain/status/problem.ts';
+import { isOverride } from '../../domain/status/recovery-status.ts';
+import { getProblemSeverity, isEndangering } from '../../domain/status/severity.ts';
+import { type ClusterStatus, listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
+import { formatButtonReference } from './actions.ts';
+import { formatTime } from './dates.ts';
+import { formatFailure } from './failures.ts';
+import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
+import { formatClusters, formatNames, formatTarget } from './lists.ts';
+import { DELETE_WARNING } from './next-step.ts';
+import type { RequestView } from './view-context.ts';
+
+/** What a problem is about. All texts are mrkdwn. */
+interface SubjectPhrases {
+  /** The clusters of the problem's migration. */
+  readonly clusters: readonly ClusterStatus[];
+  /** The name of the problem's cluster, or else the names of all clusters of its migration. */
+  readonly names: string;
+  /** Why it happened, in whole sentences. Empty if nothing is known. */
+  readonly detail: string;
+  readonly ocpLink: string;
+  /** A link to the problem's task, or else to the Task Center. */
+  readonly taskLink: string;
+  /** The names of all hosts of the migration. */
+  readonly allHosts: string;
+  /** The hosts on which subtasks have failed. Empty if there are none. */
+  readonly failedHosts: string;
+  /** Names some hosts of the migration with their addresses. */
+  readonly formatHostList: (hostNames: readonly string[]) => string;
+}
+
+/** What the reader can do, in mrkdwn. A phrase that refers to a button is `false` if the migration does not have it. */
+interface AdvicePhrases {
+  readonly formatButton: (kind: ActionKind) => string | false;
+  readonly retryButton: string | false;
+  /** The button that sends the clusters to the other OCP. */
+  readonly alternativeButton: string | false;
+  /** The time until which the reader should wait for the problem to end. */
+  readonly waitLimit: string;
+  /** The sentence that asks for a retry after the fix. */
+  readonly retry: string | false;
+  /** The sentence that says what to do if the fix does not work. */
+  readonly alternative: string | false;
+  /** The sentence that sends the reader to the OCP's administrator if the fix does not work. */
+  readonly escalate: string;
+  /** The sentence that says what to do about a task that makes no progress. */
+  readonly ifStuck: string;
+  /** How to take the cluster over in the consoles if Moveout cannot. `false` unless the problem is critical. */
+  readonly manualTakeover: string | false;
+}
+
+/** Everything that the wording of a problem can use. */
+export interface ProblemPhrases extends SubjectPhrases, AdvicePhrases {
+  readonly view: RequestView;
+  readonly status: RequestStatus;
+  readonly source: string;
+}
+
+/** Creates the phrases for one problem. They refer to the OCP that it or its failure names, or else to the source. */
+export function createProblemPhrases(problem: Problem, view: RequestView): ProblemPhrases {
+  const { status } = view;
+  const ocpName = getProblemOcp(problem) ?? findFailureOcp(problem.failure) ?? status.source;
+  return {
+    view,
+    status,
+    source: status.source,
+    ...createSubjectPhrases(problem, ocpName, view),
+    ...createAdvicePhrases(problem, ocpName, view),
+  };
+}
+
+function findFailureOcp({ ocp, cause }: Problem['failure'] = {}): string | undefined {
+  return cause !== undefined && 'ocp' in cause ? cause.ocp : ocp;
+}
+
+/** Formats the clusters, hosts, OCP and task that a problem is about. */
+function createSubjectPhrases(problem: Problem, ocpName: string, view: RequestView): SubjectPhrases {
+  // Some problems concern one cluster, such as a standby. The others concern the whole migration.
+  const clusters = listMigrationClusters(view.status, problem.migrationIndex);
+  const subject = 'cluster' in problem ? clusters.find(({ key }) => key === problem.cluster) : undefined;
+
+  // A host can occur in several clusters or subtasks, but is named once.
+  const clusterSpecs = view.spec.migrations[problem.migrationIndex] ?? [];
+  const allHostNames = uniq(clusterSpecs.flatMap(listSpecHosts).map(({ name }) => name));
+  const failedSubtasks = 'subtasks' in problem ? problem.subtasks : [];
+  const failedHostNames = uniq(failedSubtasks.flatMap(({ host }) => host ?? []));
+  const formatHostList = (hostNames: readonly string[]) => formatHosts(hostNames, clusterSpecs);
+
+  return {
+    clusters,
+    names: formatClusters(subject === undefined ? clusters : [subject]),
+    detail: formatFailure(problem.failure),
+    ocpLink: formatOcpLink(ocpName, view),
+    taskLink: formatTaskLink(problem.task ?? { ocp: ocpName }, view),
+    allHosts: formatNames(allHostNames),
+    failedHosts: formatHostList(failedHostNames),
+    formatHostList,
+  };
+}
+
+/** Formats the buttons that answer a problem, and the sentences that say when to use them or whom to ask. */
+function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestView): AdvicePhrases {
+  const { status } = view;
+  const isBlocked = problem.state === 'blocked';
+
+  // The advice names only buttons that the card offers for this migration.
+  const offeredActions = listProblemActions(problem, status);
+  const formatButton = (kind: ActionKind) =>
+    offeredActions.includes(kind) && formatButtonReference(kind, status);
+  const retryButton = formatButton(isBlocked ? 'retry-blocked' : 'retry');
+
+  // An override skips a safeguard, so it is never suggested as the alternative to a retry.
+  const rollBackButton = !isOverride('roll-back', status) && formatButton('roll-back');
+  const rollForwardButton = !isOverride('roll-forward', status) && formatButton('roll-forward');
+  const alternativeButton = rollBackButton || rollForwardButton;
+
+  // While a cluster is in danger, the reader gets a time limit for the fix. It counts from the first stall, so
+  // that a retry does not extend it.
+  const waitingSince = new Date(problem.firstStallAt ?? problem.since ?? view.now);
+  const waitLimit = formatTime(new Date(waitingSince.getTime() + WAIT_LIMIT_MINUTES * 60_000), view);
+  const ifNotFixed = isEndangering(problem, status)
+    ? `If this lasts past ${waitLimit}`
+    : 'If you cannot fix this';
+  const escalate = `${ifNotFixed}, contact OCP ${ocpName}'s administrator.`;
+
+  // Without such a button, the alternative is to ask for help. A blocked migration has not started, and gets none.
+  let alternative: string | false = false;
+  if (alternativeButton) alternative = `${ifNotFixed}, click ${alternativeButton}.`;
+  else if (!isBlocked) alternative = escalate;
+
+  const isCritical = getProblemSeverity(problem, status) === 'critical';
+  return {
+    formatButton,
+    retryButton,
+    alternativeButton,
+    waitLimit,
+    retry: retryButton && `Then click ${retryButton}.`,
+    alternative,
+    escalate,
+    ifStuck: `If its log shows no progress, contact OCP ${ocpName}'s administrator.`,
+    manualTakeover:
+      isCritical &&
+      `If neither console lists the cluster at ${waitLimit}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.\n${DELETE_WARNING}`,
+  };
+}
