@@ -27,7 +27,10 @@ const RECONNECT_POLICY = { forever: true, factor: 1.3, maxTimeout: 30_000 };
  *
  * `app.start()` rejects with a `SetupError` that names SLACK_APP_TOKEN if Slack refuses the connection.
  */
-export function createBoltApp(options: BoltAppOptions) {
+export function createBoltApp(options: BoltAppOptions): {
+  readonly app: App;
+  readonly socketMonitor: SocketMonitor;
+} {
   const { logger, botToken, identity } = options;
   const receiver = createReceiver(options);
   const app = new App({
@@ -42,6 +45,7 @@ export function createBoltApp(options: BoltAppOptions) {
   return { app, socketMonitor: createSocketMonitor(receiver.client) };
 }
 
+/** Creates a Socket Mode receiver that logs outages, never stops reconnecting, and explains a rejected token. */
 function createReceiver(options: BoltAppOptions): SocketModeReceiver {
   const dispatcher = createProxyDispatcher(options.proxy);
   const receiver = new SocketModeReceiver({
@@ -56,15 +60,19 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
       },
     },
   });
-  // Closing a socket that is still connecting also raises an error.
+
+  // Closing a socket that is still connecting also raises an error, which is no reason to warn during a shutdown.
   let isStopping = false;
   receiver.client.on('disconnecting', () => (isStopping = true));
   receiver.client.on('error', (error: unknown) => {
     if (!isStopping) options.log.warn(SOCKET_FAILED_MESSAGE, { error: formatError(error) });
   });
+
   // The client retries network errors silently, so this is the only sign of an outage in the log.
   receiver.client.on('reconnecting', () => options.log.info('reconnecting to Slack'));
   retryReconnectForever(receiver.client, options.log);
+
+  // Bolt calls `start` for the first connection. If Slack refuses it, the error names the setting to correct.
   const start = receiver.start.bind(receiver);
   receiver.start = () =>
     start().catch((error: unknown) => {
@@ -79,18 +87,23 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
  */
 function retryReconnectForever(client: SocketModeReceiver['client'], log: Pick<Logger, 'warn'>): void {
   const connect = client.start.bind(client);
+
+  // The client calls its own `start` for every connection. Only one after the first is a reconnect.
   let shouldReconnect = false;
   client.on('connected', () => (shouldReconnect = true));
   client.on('disconnecting', () => (shouldReconnect = false));
+
   client.start = async () => {
     for (;;) {
       try {
         return await connect();
       } catch (error) {
         if (!shouldReconnect) throw error;
+
         const reason = formatSetupAdvice(error, 'SLACK_APP_TOKEN') ?? formatError(error);
         log.warn('Slack refused a connection; retrying', { error: reason });
         await sleep(10_000, undefined, { ref: false });
+
         // Connecting after a shutdown would take clicks away from the next leader.
         if (!shouldReconnect) return { ok: false };
       }

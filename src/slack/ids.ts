@@ -30,7 +30,8 @@ export type CardButtonValue = Readonly<z.infer<typeof buttonValueSchema>>;
 
 /** Encodes a button value as `action|requestId|versionToken`, with an optional `|cluster`. */
 export function encodeButtonValue({ action, id, versionToken, cluster }: CardButtonValue): string {
-  return `${action}|${id}|${versionToken}${cluster === undefined ? '' : `|${cluster}`}`;
+  const value = `${action}|${id}|${versionToken}`;
+  return cluster === undefined ? value : `${value}|${cluster}`;
 }
 
 /** Reverses {@link encodeButtonValue}. Returns `undefined` for a value that no card carries. */

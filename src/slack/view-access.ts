@@ -5,6 +5,7 @@ import type { ListenerContext } from './context.ts';
 import { formatAccessDenied } from './text/errors.ts';
 import { formatChannel } from './text/mrkdwn.ts';
 
+/** A `viewer` may see requests. A `member` of the workspace needs no access to the channel. */
 type ViewerRole = 'viewer' | 'member';
 
 /**
@@ -12,7 +13,7 @@ type ViewerRole = 'viewer' | 'member';
  *
  * Administrators and users with an active request always may.
  */
-export async function checkViewAccess(slack: ListenerContext, userId: string) {
+export async function checkViewAccess(slack: ListenerContext, userId: string): Promise<string | undefined> {
   const denial = await findViewDenial(slack, userId, 'viewer');
   return denial && formatAccessDenied(denial, formatChannel(slack.channel));
 }
@@ -26,7 +27,7 @@ export async function authorizeViewer(
   userId: string,
   action: string,
   role: ViewerRole = 'viewer',
-) {
+): Promise<string | undefined> {
   const denial = await findViewDenial(slack, userId, role);
   return denial && reportAccessDenial(slack, userId, action, denial);
 }
@@ -42,13 +43,22 @@ export function reportAccessDenial(
   return formatAccessDenied(reason, formatChannel(channel));
 }
 
-async function findViewDenial({ engine, users, admins }: ListenerContext, userId: string, role: ViewerRole) {
+/** Returns why a user lacks the role, or `undefined` if they have it or are admitted without it. */
+async function findViewDenial(
+  { engine, users, admins }: ListenerContext,
+  userId: string,
+  role: ViewerRole,
+): Promise<RoleDenial | undefined> {
   if (admins.includes(userId)) return undefined;
+
   const denial = await users.checkRole(userId, role);
+  if (denial === undefined) return undefined;
+
   // `doctor` must still work when the user lookup fails, because it diagnoses that failure.
   const hasLookupFailed = denial === 'unknown' || denial === 'slack-app-misconfigured';
-  if (denial === undefined || (role === 'member' && hasLookupFailed)) return undefined;
-  return (await engine.loadActiveRequests()).some(({ spec }) => spec.requester === userId)
-    ? undefined
-    : denial;
+  if (role === 'member' && hasLookupFailed) return undefined;
+
+  const activeRequests = await engine.loadActiveRequests();
+  const hasActiveRequest = activeRequests.some(({ spec }) => spec.requester === userId);
+  return hasActiveRequest ? undefined : denial;
 }

@@ -28,13 +28,16 @@ export interface ModalHeader {
   readonly replacedViewId?: string | undefined;
 }
 
+/** What a modal shows once it has loaded: a view of its own, or only lines of mrkdwn. */
+export type ModalContent = RenderedModal | readonly string[];
+
 function renderTextModal({ title, callbackId }: ModalHeader, ...texts: readonly string[]): ModalView {
   return buildModal({ title, callbackId, blocks: buildSections(texts, { maxBlocks: 40 }) });
 }
 
 /**
- * Opens a modal with a placeholder, and replaces it with the result of `loadContent`: a rendered modal or
- * lines of mrkdwn. If loading fails, the modal shows the error.
+ * Opens a modal with a placeholder, and replaces it with the result of `loadContent`. If loading fails, the modal
+ * shows the error.
  *
  * The modal opens first because Slack's trigger ID expires after three seconds.
  */
@@ -42,7 +45,7 @@ export async function openModal(
   slack: ListenerContext,
   triggerId: string,
   header: ModalHeader,
-  loadContent: () => Promise<RenderedModal | readonly string[]>,
+  loadContent: () => Promise<ModalContent>,
 ): Promise<void> {
   const { views } = slack.clients.interactive;
   const placeholder = renderTextModal(header, header.loadingText ?? 'Loading…');
@@ -50,14 +53,12 @@ export async function openModal(
     ? views.open({ trigger_id: triggerId, view: placeholder })
     : views.update({ view_id: header.replacedViewId, view: placeholder }));
   if (view?.id === undefined) return;
+
   const content = await loadContent().catch((error: unknown) => [
     escapeText(reportError(slack, 'modal', error)),
   ]);
-  await updateModal(
-    slack,
-    view.id,
-    'view' in content ? content : { view: renderTextModal(header, ...content) },
-  );
+  const modal = 'view' in content ? content : { view: renderTextModal(header, ...content) };
+  await updateModal(slack, view.id, modal);
 }
 
 /**
@@ -74,13 +75,11 @@ export async function updateModal(
 
   const isOpen = await updateView(slack.clients, viewId, view).catch((error: unknown) => {
     if (!isPermanentSlackError(error)) throw error;
+
     reportError(slack, 'modal', error);
     const header = { title: view.title.text, callbackId: 'notice' };
-    return updateView(
-      slack.clients,
-      viewId,
-      renderTextModal(header, `${SEVERITY_ICONS.error} ${VIEW_REJECTED_MESSAGE}`),
-    );
+    const notice = renderTextModal(header, `${SEVERITY_ICONS.error} ${VIEW_REJECTED_MESSAGE}`);
+    return updateView(slack.clients, viewId, notice);
   });
 
   if (!isOpen) slack.modalSessions.delete(viewId);
@@ -148,13 +147,16 @@ export function withNoticeAtBothEnds(view: ModalView, response: ModalResponse): 
  */
 function renderResponseView(submitted: ViewOutput, response: ModalResponse): ModalView {
   const { text, view, errors } = response;
-  // A new view already starts with what has changed.
+
+  // The response brings a view of its own. A form also gets the text as a notice, whereas any other view already says it.
   if (view !== undefined) return view.submit === undefined ? view : withNotice(view, response);
 
+  // Without errors, the user has nothing to correct, so the text replaces the inputs.
   const { callback_id: callbackId, blocks, submit, close } = submitted;
   const header = { title: 'Moveout', callbackId };
   if (errors === undefined || submit === null || close === null) return renderTextModal(header, text);
 
+  // Otherwise the submitted view is shown again, with the text as a notice.
   const buttons = { submit: submit.text, close: close.text };
   return withNoticeAtBothEnds(buildModal({ ...header, ...buttons, blocks }), response);
 }
@@ -165,6 +167,7 @@ function toResponseAction(view: ViewOutput, response: ModalResponse): ViewRespon
   const blockIds = Object.keys(errors);
   const isInput = (id: string) =>
     view.blocks.some(({ type, block_id }) => type === 'input' && block_id === id);
+
   if (blockIds.length > 0 && blockIds.every(isInput)) return { response_action: 'errors', errors };
   return { response_action: 'update', view: renderResponseView(view, response) };
 }
@@ -185,9 +188,11 @@ const PLACEHOLDER_POLL_MS = [100, 200, 400, 800, 1_600];
 /**
  * Acknowledges a submission with a placeholder, and resolves once a later update cannot be overwritten by it.
  *
- * Slack does not confirm an ack, and may apply it after a `views.update` that was sent later. So this sends
- * the same placeholder with the view's last known hash until Slack reports a conflict. That an ack changes the
- * hash is an unconfirmed assumption. If it is wrong, the result appears three seconds later.
+ * Slack does not confirm an ack, and may apply it after a `views.update` that was sent later. The placeholder would
+ * then replace the result, and stay forever. To find out when the ack has been applied, this keeps sending the same
+ * placeholder with the view's last known hash: Slack reports a conflict once something else has changed the view.
+ *
+ * That an ack changes the hash is an unconfirmed assumption. If it is wrong, the result appears three seconds later.
  */
 export async function ackWithPlaceholder(
   slack: ListenerContext,
@@ -195,6 +200,7 @@ export async function ackWithPlaceholder(
   placeholder: ModalView,
 ): Promise<void> {
   await ack({ response_action: 'update', view: placeholder });
+
   let { hash } = view;
   for (const pauseMs of PLACEHOLDER_POLL_MS) {
     try {
@@ -203,8 +209,10 @@ export async function ackWithPlaceholder(
         hash,
         view: placeholder,
       });
+      // The update has succeeded, so the ack is still to come. The update itself has changed the hash.
       hash = response.view?.hash ?? hash;
     } catch (error) {
+      // A conflict means that the ack has been applied, and `not_found` that the user has closed the modal.
       const code = getPlatformErrorCode(error);
       if (code === 'hash_conflict' || code === 'not_found') return;
       reportError(slack, 'modal', error);
@@ -243,14 +251,16 @@ export async function handleModalSubmission(
     slack.log.warn('denied', { user: userId, action: 'submit form', reason: 'not their form' });
     return ack(buildErrorAction(view, WRONG_USER_MESSAGE));
   }
+
+  // The modal is locked while the submission runs, so that a second click cannot submit it again.
   if (session.isSubmitting) return ack(buildErrorAction(view, IGNORED_CLICK_MESSAGE));
   slack.modalSessions.set(view.id, { ...session, isSubmitting: true });
 
+  // Slack waits only three seconds for the ack. If the result takes longer, the ack asks the user to wait.
   const submission = runSubmission(slack, { body, view }, onSubmit);
-  const isInTime = await pTimeout(
-    submission.then(() => true),
-    { milliseconds: ACK_DEADLINE_MS, message: false },
-  );
+  const finished = submission.then(() => 'finished');
+  const isInTime =
+    (await pTimeout(finished, { milliseconds: ACK_DEADLINE_MS, message: false })) === 'finished';
   if (!isInTime) {
     const placeholder = renderResponseView(view, {
       ...toErrorResponse(view, PENDING_MESSAGE),
@@ -262,20 +272,35 @@ export async function handleModalSubmission(
     );
   }
 
+  // If the user can try again, the modal gets an unlocked session. Otherwise it needs none anymore.
   const response = await submission;
   const isClosed = slack.modalSessions.get(view.id) === undefined;
-  if (!isClosed && (response?.errors || response?.view)) {
+  const canTryAgain = response?.errors !== undefined || response?.view !== undefined;
+  if (!isClosed && canTryAgain) {
     slack.modalSessions.set(view.id, response.session ?? session);
   } else {
     slack.modalSessions.delete(view.id);
   }
 
-  if (isInTime) return response === undefined ? ack() : ack(toResponseAction(view, response));
+  if (!isInTime) return showLateResponse(slack, userId, view, response);
 
+  // An empty ack closes the modal.
+  return response === undefined ? ack() : ack(toResponseAction(view, response));
+}
+
+/** Shows the result of a submission that was already acknowledged. `response` is `undefined` if it has succeeded. */
+async function showLateResponse(
+  slack: ListenerContext,
+  userId: string,
+  view: ViewOutput,
+  response: ModalResponse | undefined,
+): Promise<void> {
+  // Only an ack can close a modal, so a success needs a message too.
   const saved = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };
   const isOpen = await updateModal(slack, view.id, { view: renderResponseView(view, response ?? saved) });
+
   // A user who has closed the modal would otherwise assume that the submission succeeded.
-  if (!isOpen && response) {
+  if (!isOpen && response !== undefined) {
     await sendPrivateMessage(slack.clients, { userId, channel: slack.channel }, response.text);
   }
 }
