@@ -20,7 +20,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: '`/moveout payments` opens a form',
     bug: 'the form opens for the last listed cluster instead of the named one',
-    file: 'slack/form/loader.ts',
+    file: 'slack/form/name-resolver.ts',
     search: "(cluster) => query === '' || matchesClusterName(query, cluster)",
     replacement: '(_, index, all) => index === all.length - 1',
     failure: /to contain 'payments:1001'/,

@@ -18,7 +18,7 @@ import { rejectPasswords } from '../../src/slack/form/password-check.ts';
 import {
   renderForm,
   renderLoadingView,
-  renderNoticeModal,
+  renderRetryableNotice,
   renderStandbyButtons,
 } from '../../src/slack/form/view.ts';
 import { REJECTED_TITLE, withNotice, withNoticeAtBothEnds } from '../../src/slack/modals/lifecycle.ts';
@@ -70,9 +70,8 @@ const selection = { ocp: 'hz', clusters: ['orders:1002'] };
 
 function renderExistingRequest(name: ExampleName) {
   const { view } = buildExample(name);
-  return renderNoticeModal(
+  return renderRetryableNotice(
     formatExistingRequest({ ...view, cardLink: 'https://slack.test/card' }, view.status.clusters[0]?.key),
-    [],
   );
 }
 
@@ -154,19 +153,19 @@ const MODALS = {
   'a suspected metadata cluster': renderForm(
     buildForm([[buildClusterFacts({}, { tenantNames: ['ocp_monitor'] })]], 'sh'),
   ),
-  'blocked by a standby': renderNoticeModal(
+  'blocked by a standby': renderRetryableNotice(
     formatBlockedCluster(ORDERS_CLUSTER, ['Its standby `orders:1003` must move out first.']),
     renderStandbyButtons(selection, [standby]),
   ),
-  'blocked by standbys in two OCPs': renderNoticeModal(
+  'blocked by standbys in two OCPs': renderRetryableNotice(
     '…',
     renderStandbyButtons(selection, [remoteStandby, standby]),
   ),
-  'blocked by a standby in another OCP': renderNoticeModal(
+  'blocked by a standby in another OCP': renderRetryableNotice(
     '…',
     renderStandbyButtons(selection, [remoteStandby]),
   ),
-  'locked by follow-ups': renderNoticeModal(formatLockedClusters(locking), [
+  'locked by follow-ups': renderRetryableNotice(formatLockedClusters(locking), [
     renderCloseButton(locking.status),
   ]),
   'already requested': renderExistingRequest('awaiting-approval'),

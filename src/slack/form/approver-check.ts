@@ -37,32 +37,48 @@ export async function validateApprovers(
   slack: ListenerContext,
   form: FormModel,
 ): Promise<string | undefined> {
-  const { users, clients } = slack;
-  const { userId, values, requiredApprovals } = form;
+  const { userId: requester, values, requiredApprovals } = form;
   const { approvers = [] } = values;
-  const checkApprovers = (ids: readonly string[]) =>
-    Promise.all(ids.map(async (id) => checkPermission(userId, 'approve', await fetchActor(slack, id))));
-  const { userIds: candidates, isComplete } = await users.expandGroups(approvers);
+  // This resolves to one entry per user: the reason why they may not approve, or `undefined` if they may.
+  const fetchDenials = (ids: readonly string[]) =>
+    Promise.all(ids.map(async (id) => checkPermission(requester, 'approve', await fetchActor(slack, id))));
+
+  // The approvers are users or user groups. Each user who was selected by name must be able to approve.
+  const { userIds: candidates, isComplete: areGroupsComplete } = await slack.users.expandGroups(approvers);
   const selectedUsers = approvers.filter((id) => candidates.includes(id));
-  const denials = await checkApprovers(selectedUsers);
+  const denials = await fetchDenials(selectedUsers);
   if (denials.some(isLookupFailure)) return APPROVERS_UNKNOWN_MESSAGE;
+
   const ineligibleId = selectedUsers.find((_, index) => denials[index] !== undefined);
-  if (ineligibleId !== undefined) {
-    const name = await fetchUserName(clients.interactive, ineligibleId).catch((error: unknown) => {
-      reportError(slack, 'user lookup', error);
-      return 'One of the selected users';
-    });
-    return ineligibleId === userId
-      ? 'You cannot approve your own request. Select someone else.'
-      : `${name} cannot approve this request. Select another member of the channel.`;
-  }
+  if (ineligibleId !== undefined) return explainIneligibleUser(slack, ineligibleId, requester);
+
   // Each lookup counts toward Slack's rate limit, so a group is searched only until enough members qualify.
-  const groupMembers = candidates.filter((id) => !selectedUsers.includes(id));
-  const countEligible = () => denials.filter((denial) => denial === undefined).length;
-  while (countEligible() < requiredApprovals && groupMembers.length > 0) {
-    denials.push(...(await checkApprovers(groupMembers.splice(0, requiredApprovals - countEligible()))));
+  const uncheckedMembers = candidates.filter((id) => !selectedUsers.includes(id));
+  let eligibleCount = selectedUsers.length;
+  while (eligibleCount < requiredApprovals && uncheckedMembers.length > 0) {
+    const nextMembers = uncheckedMembers.splice(0, requiredApprovals - eligibleCount);
+    denials.push(...(await fetchDenials(nextMembers)));
+    eligibleCount = denials.filter((denial) => denial === undefined).length;
   }
-  if (countEligible() >= requiredApprovals) return undefined;
-  if (!isComplete || denials.some(isLookupFailure)) return APPROVERS_UNKNOWN_MESSAGE;
-  return `This request needs ${formatCount(requiredApprovals, 'approval')}, but ${countEligible() === 0 ? 'none' : `only ${countEligible()}`} of its approvers can approve it. Select more approvers.`;
+  if (eligibleCount >= requiredApprovals) return undefined;
+
+  // Too few have qualified. That is certain only if Slack has answered for every group and member.
+  if (!areGroupsComplete || denials.some(isLookupFailure)) return APPROVERS_UNKNOWN_MESSAGE;
+  const howMany = eligibleCount === 0 ? 'none' : `only ${eligibleCount}`;
+  return `This request needs ${formatCount(requiredApprovals, 'approval')}, but ${howMany} of its approvers can approve it. Select more approvers.`;
+}
+
+/** Says in plain text that a selected user cannot approve. An input's error cannot show a mention, so it needs the name. */
+async function explainIneligibleUser(
+  slack: ListenerContext,
+  userId: string,
+  requester: string,
+): Promise<string> {
+  const name = await fetchUserName(slack.clients.interactive, userId).catch((error: unknown) => {
+    reportError(slack, 'user lookup', error);
+    return 'One of the selected users';
+  });
+
+  if (userId === requester) return 'You cannot approve your own request. Select someone else.';
+  return `${name} cannot approve this request. Select another member of the channel.`;
 }

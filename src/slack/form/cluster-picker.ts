@@ -1,4 +1,5 @@
 import type { KnownBlock, PlainTextOption } from '@slack/types';
+import { uniq } from 'es-toolkit';
 import { type ClusterSummary, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
 import {
@@ -51,22 +52,23 @@ export function renderClusterPicker(
   intro: string,
   eligibleCounts: ReadonlyMap<string, number> = new Map(),
 ): RenderedModal {
-  const options = sortByKey(clusters)
-    .slice(0, MAX_PICKER_OPTIONS)
-    .map((cluster) =>
-      buildOption(
-        getClusterKey(cluster),
-        encodeSelection({ ocp: cluster.ocp, clusters: [getClusterKey(cluster)] }),
-        formatClusterDescription(cluster),
-      ),
-    );
+  // The picker may list several OCPs, so an option's value names the OCP as well as the cluster.
+  const shownClusters = sortByKey(clusters).slice(0, MAX_PICKER_OPTIONS);
+  const options = shownClusters.map((cluster) => {
+    const key = getClusterKey(cluster);
+    const value = encodeSelection({ ocp: cluster.ocp, clusters: [key] });
+    return buildOption(key, value, formatClusterDescription(cluster));
+  });
   const hint = `Select up to ${MAX_CLUSTERS_PER_REQUEST} clusters from the same OCP. They are migrated one at a time, in the order you select them, unless an OBProxy keeps some together. Standbys move with their primary.`;
   const field = { id: PICKER_ID, label: 'Clusters', hint };
 
-  const selectAllRows = [...eligibleCounts].flatMap(([ocp, count]) =>
-    count > 1 ? [{ ...buildSection(`*OCP ${ocp}*`), accessory: renderSelectAllButton(ocp) }] : [],
-  );
-  const blocks = [buildSection(intro), ...selectAllRows, renderClusterSelect(field, options)];
+  const blocks: KnownBlock[] = [buildSection(intro)];
+  for (const [ocpName, count] of eligibleCounts) {
+    if (count > 1) {
+      blocks.push({ ...buildSection(`*OCP ${ocpName}*`), accessory: renderSelectAllButton(ocpName) });
+    }
+  }
+  blocks.push(renderClusterSelect(field, options));
   return renderPickerModal(blocks);
 }
 
@@ -79,21 +81,26 @@ export function parsePickedClusters(state: ViewState): PickerResult {
   const selections = getSelectedValues(state, PICKER_ID)
     .map(parseSelection)
     .filter((selection) => typeof selection !== 'string');
-  const [ocp = '', ...otherOcps] = new Set(selections.map((selection) => selection.ocp));
-  if (ocp === '' || otherOcps.length > 0) {
+
+  const [ocpName = '', ...otherOcpNames] = uniq(selections.map((selection) => selection.ocp));
+  if (ocpName === '' || otherOcpNames.length > 0) {
     return { errors: { [PICKER_ID]: 'Select one or more clusters from the same OCP.' } };
   }
-  return { ocp, clusters: selections.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
+
+  return { ocp: ocpName, clusters: selections.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
 }
 
 /** Renders the picker as "Select all" fills it: the user can edit the list and choose the first cluster. */
 export function renderFilledPicker(preselection: Preselection): RenderedModal {
   const { batch, omitted } = preselection;
+
+  // The omitted clusters are options too, so that the user can add them. The list is cut before it is sorted, so
+  // that they are dropped before any preselected one.
   const clusters = sortByKey(listClusters(preselection).slice(0, MAX_FILLED_PICKER_OPTIONS));
   const options = clusters.map((cluster) => {
-    const { reason } = omitted.find(({ migration }) => migration.includes(cluster)) ?? {};
+    const omission = omitted.find(({ migration }) => migration.includes(cluster));
     const key = getClusterKey(cluster);
-    return buildOption(key, key, formatClusterDescription(cluster, reason));
+    return buildOption(key, key, formatClusterDescription(cluster, omission?.reason));
   });
 
   const selectionField = {
@@ -121,17 +128,18 @@ export function parseFilledPicker(state: ViewState, preselection: Preselection):
   const listed = listClusters(preselection);
   const keys = getSelectedValues(state, SELECTION_BLOCK_ID);
   const firstKey = getSelectedValue(state, FIRST_BLOCK_ID);
+
+  // Each selected primary is grouped with all of its standbys, which reveals one that the user has removed.
   const isSelected = (cluster: ClusterSummary) => keys.includes(getClusterKey(cluster));
   const migrations = groupWithStandbys(listed.filter(isSelected), listed);
   const error = validateSelection(migrations, isSelected);
   if (error !== undefined) return { errors: { [SELECTION_BLOCK_ID]: error } };
+
   if (firstKey !== undefined && !keys.includes(firstKey)) {
-    return {
-      errors: {
-        [FIRST_BLOCK_ID]: `${firstKey} is not in the list above. Add it, or choose another cluster.`,
-      },
-    };
+    const message = `${firstKey} is not in the list above. Add it, or choose another cluster.`;
+    return { errors: { [FIRST_BLOCK_ID]: message } };
   }
+
   const clusters = orderMigrations(migrations, resources, firstKey).flat().map(getClusterKey);
   return { ocp, clusters, withStandbys: true };
 }
@@ -145,23 +153,29 @@ function renderPickerModal(blocks: KnownBlock[]): RenderedModal {
   return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
 }
 
+/** Returns an error message if a primary lacks one of its standbys, or if there are no or too many clusters. */
 function validateSelection(
   migrations: readonly (readonly ClusterSummary[])[],
   isSelected: (cluster: ClusterSummary) => boolean,
 ): string | undefined {
-  const incomplete = migrations.find((migration) => !migration.every(isSelected)) ?? [];
-  const [primary] = incomplete.slice(-1).map(getClusterKey);
-  const missing = incomplete.filter((cluster) => !isSelected(cluster)).map(getClusterKey);
-  if (primary !== undefined) {
-    return `${primary} cannot move without its ${selectPlural(missing.length, 'standby', 'standbys')} ${missing.join(', ')}. Add ${selectPlural(missing.length, 'the standby', 'the standbys')}, or remove ${primary} too.`;
+  for (const migration of migrations) {
+    // The last cluster of a migration is its primary.
+    const primary = migration.map(getClusterKey).at(-1);
+    const missing = migration.filter((cluster) => !isSelected(cluster)).map(getClusterKey);
+    if (missing.length > 0) {
+      const standbys = selectPlural(missing.length, 'standby', 'standbys');
+      return `${primary} cannot move without its ${standbys} ${missing.join(', ')}. Add the ${standbys}, or remove ${primary} too.`;
+    }
   }
+
   const count = migrations.flat().length;
   if (count === 0) return 'Select one or more clusters.';
   return count > MAX_CLUSTERS_PER_REQUEST ? formatSelectionLimit(count) : undefined;
 }
 
+/** Lists the preselected clusters, followed by the omitted ones. */
 function listClusters({ batch, omitted }: Preselection): ClusterSummary[] {
-  return [...new Set([...batch, ...omitted.map(({ migration }) => migration)].flat())];
+  return uniq([...batch.flat(), ...omitted.flatMap(({ migration }) => migration)]);
 }
 
 function sortByKey(clusters: readonly ClusterSummary[]): ClusterSummary[] {

@@ -31,7 +31,10 @@ export function formatExistingRequest(view: ListedRequest, query = ''): string {
   const match = findClusterByName(spec, query);
   const cluster = match && status.clusters.find(({ key }) => key === getClusterKey(match));
   const line = formatListLine({ ...view, hasFullDates: true }, cluster?.key);
+
+  // Once the cluster's migration or the request has ended, the line alone says what became of the cluster.
   if (cluster !== undefined && (cluster.endedAt ?? status.endedAt) !== undefined) return line;
+
   const subject = cluster === undefined ? 'One of these clusters' : formatCode(cluster.key);
   return `*${subject} is already part of another request.*\n${line}`;
 }

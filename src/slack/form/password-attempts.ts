@@ -12,15 +12,21 @@ const WINDOW_MS = 15 * 60_000;
 export interface PasswordAttemptLimiter {
   /** Whether the user must wait before trying another password. */
   isBlocked(userId: string): boolean;
-  /** Counts an attempt as wrong from its start, so that parallel forms share the limit. Returns its undo. */
+  /**
+   * Counts an attempt as wrong from its start, so that parallel forms share the limit.
+   *
+   * @returns A function that takes the attempt back, to be called if it turns out not to be a wrong guess.
+   */
   startAttempt(userId: string): () => void;
 }
 
 export function createPasswordAttemptLimiter(): PasswordAttemptLimiter {
   const attempts = new Set<{ readonly userId: string }>();
   return {
-    isBlocked: (userId) =>
-      [...attempts].filter((attempt) => attempt.userId === userId).length >= MAX_FAILED_ATTEMPTS,
+    isBlocked(userId) {
+      const attemptsOfUser = [...attempts].filter((attempt) => attempt.userId === userId);
+      return attemptsOfUser.length >= MAX_FAILED_ATTEMPTS;
+    },
     startAttempt(userId) {
       const attempt = { userId };
       const forget = () => attempts.delete(attempt);

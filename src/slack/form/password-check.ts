@@ -20,37 +20,48 @@ import { MAX_FAILED_ATTEMPTS } from './password-attempts.ts';
 
 const LOCKOUT_MESSAGE = `You have submitted incorrect passwords ${MAX_FAILED_ATTEMPTS} times. Try again in 15 minutes, or ask a colleague.`;
 
+/** The OCP's verdict on the takeover inputs, or the response to the user if they could not be checked. */
+export type CredentialCheck =
+  | { readonly kind: 'checked'; readonly result: SecretCheckResult }
+  | { readonly kind: 'refused'; readonly response: ModalResponse };
+
 /**
  * Verifies takeover inputs unless the user is locked out, and counts a wrong password against them.
  *
- * @returns The result of the check, or the response to a user who is locked out.
  * @throws {OcpError} If the OCP is unreachable.
  */
 export async function checkCredentials(
   { engine, log, passwordAttempts }: Pick<ListenerContext, 'engine' | 'log' | 'passwordAttempts'>,
   userId: string,
   check: SecretCheck,
-): Promise<SecretCheckResult | ModalResponse> {
+): Promise<CredentialCheck> {
+  // A user who is locked out may still submit without a password, because that guesses nothing.
   const filledPrompt = check.prompts.passwords.find(({ account, clusters }) =>
     clusters.some((key) => check.secrets[account]?.[key] !== undefined),
   );
   if (filledPrompt !== undefined && passwordAttempts.isBlocked(userId)) {
     log.warn('denied', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
-    return rejectInputs({
-      [getPasswordBlockId(filledPrompt)]: filledPrompt.isRequired
-        ? LOCKOUT_MESSAGE
-        : `${LOCKOUT_MESSAGE} You can also leave this empty.`,
-    });
+    const message = filledPrompt.isRequired
+      ? LOCKOUT_MESSAGE
+      : `${LOCKOUT_MESSAGE} You can also leave this empty.`;
+    return { kind: 'refused', response: rejectInputs({ [getPasswordBlockId(filledPrompt)]: message }) };
   }
+
+  // The attempt counts as wrong while it is checked, so that submitting many forms at once cannot exceed the limit.
   const forgetAttempt = passwordAttempts.startAttempt(userId);
   const result = await engine.checkSecrets(check).catch((error: unknown) => {
     // An outage must not lock anyone out.
     forgetAttempt();
     throw error;
   });
-  if (result.hasGuess) log.warn('user entered a wrong database password', { user: userId });
-  else forgetAttempt();
-  return result;
+
+  // It keeps counting only if the user has typed a wrong password, and not if a stored or omitted one has failed.
+  if (result.hasGuess) {
+    log.warn('user entered a wrong database password', { user: userId });
+  } else {
+    forgetAttempt();
+  }
+  return { kind: 'checked', result };
 }
 
 /** Builds the response that reports each rejected password at its input. */
@@ -66,10 +77,10 @@ export function rejectPasswords(
     }
   }
 
-  // A slow check can show only one notice, which has no room for a paragraph about each of 20 inputs.
-  const reasons = groupBy(wrongPasswords, ({ account, isOmitted }) => `${account} ${isOmitted}`).map(
-    (rejections) => escapeText(formatRejections(rejections, prompts), 1_400),
-  );
+  // If the check was too slow for errors at the inputs, the modal shows `text` as one notice. That has no room for
+  // a paragraph about each of 20 inputs, so it has one for each account's wrong passwords, and one for its missing ones.
+  const groups = groupBy(wrongPasswords, ({ account, isOmitted }) => `${account} ${isOmitted}`);
+  const reasons = groups.map((rejections) => escapeText(formatRejections(rejections, prompts), 1_400));
   return { errors, title: 'Password Not Accepted', text: formatRejectedInput(reasons) };
 }
 
@@ -81,6 +92,8 @@ function formatRejections(
   const [first] = rejections;
   const clusters = rejections.map(({ cluster }) => cluster);
   const password = `the ${first.account} password of ${joinItems(clusters, clusters.length)}`;
+
+  // An input that several clusters share may have failed only because their passwords differ.
   const isShared = prompts.some((prompt) => coversPassword(prompt, first) && prompt.clusters.length > 1);
   const remedy = canSplitPasswords(prompts)
     ? `select "${OWN_PASSWORDS_OPTION}"`

@@ -19,16 +19,20 @@ export function formatPreselection({ ocp, batch, omitted }: Preselection): strin
     ['status', `OCP ${ocp} does not allow a move-out in the current status`],
     ['over-limit', `left for the next request, because one holds up to ${MAX_CLUSTERS_PER_REQUEST} clusters`],
   ];
+
   const count = batch.flat().length;
-  return [
-    `*Moveout preselected ${count === 0 ? 'no clusters' : formatCount(count, 'cluster')} in OCP ${ocp}.* The next step checks each selected cluster, and skips any that cannot move yet.`,
-    ...explanations.flatMap(([reason, explanation]) => {
-      const keys = omitted.flatMap((entry) =>
-        entry.reason === reason ? entry.migration.map(getClusterKey) : [],
-      );
-      return keys.length === 0 ? [] : `Not preselected: ${formatNames(keys)} (${explanation})`;
-    }),
+  const preselected = count === 0 ? 'no clusters' : formatCount(count, 'cluster');
+  const lines = [
+    `*Moveout preselected ${preselected} in OCP ${ocp}.* The next step checks each selected cluster, and skips any that cannot move yet.`,
   ];
+
+  // The clusters that were omitted for the same reason share a line.
+  for (const [reason, explanation] of explanations) {
+    const omissions = omitted.filter((omission) => omission.reason === reason);
+    const keys = omissions.flatMap(({ migration }) => migration.map(getClusterKey));
+    if (keys.length > 0) lines.push(`Not preselected: ${formatNames(keys)} (${explanation})`);
+  }
+  return lines;
 }
 
 /** Returns the plain-text flag on a cluster's option, if the reason needs one. */

@@ -7,7 +7,10 @@ import type { ListenerContext } from '../context.ts';
 import type { ProxyNeighbors } from './model.ts';
 
 /**
- * Judges the other clusters of each OBProxy that may have to move first, by the rules of "Select all".
+ * Finds out which other clusters the form could offer to add, and which may be the source's metadata cluster.
+ *
+ * For example, `payments` is selected, and its OBProxy must move out first and also serves `orders`. Then `orders` is
+ * eligible if "Select all" would propose it.
  *
  * @throws {OcpError} If there are such clusters, and the source cannot be read.
  */
@@ -25,6 +28,7 @@ export async function loadProxyNeighbors(
   const otherKeys = proxies.flatMap(({ serves }) => serves).filter((key) => !selectedKeys.includes(key));
   if (otherKeys.length === 0) return { eligible: [], suspectedKeys };
 
+  // "Select all" proposes the clusters in `batch`, and gives a reason for each one that it omits.
   const { batch, omitted } = await engine.fetchPreselection(source, otherKeys);
   for (const { migration, reason } of omitted) {
     if (reason === 'suspected-metadata') suspectedKeys.push(...migration.map(getClusterKey));

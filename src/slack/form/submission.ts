@@ -15,7 +15,6 @@ import { APPROVERS_BLOCK_ID } from './fields/approvers.ts';
 import { PHRASE_BLOCK_ID, parseFormSecrets, validateFields } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
 import { formatSubmissionError } from './intro.ts';
-import { explainExistingRequest } from './loader.ts';
 import {
   excludeMigrations,
   type FormModel,
@@ -23,8 +22,9 @@ import {
   toRequestPreview,
   toRequestSpec,
 } from './model.ts';
-import { checkCredentials, rejectPasswords } from './password-check.ts';
-import { renderForm, renderNoticeModal } from './view.ts';
+import { explainExistingRequest } from './name-resolver.ts';
+import { type CredentialCheck, checkCredentials, rejectPasswords } from './password-check.ts';
+import { renderForm, renderRetryableNotice } from './view.ts';
 
 /**
  * Validates a submitted form and creates the request.
@@ -32,27 +32,43 @@ import { renderForm, renderNoticeModal } from './view.ts';
  * Resolves to `undefined` on success. Otherwise it resolves to field errors, or to a new view that explains
  * which clusters were excluded and why.
  */
-export async function submitForm(slack: ListenerContext, viewId: string, form: FormModel, state: ViewState) {
+export async function submitForm(
+  slack: ListenerContext,
+  viewId: string,
+  form: FormModel,
+  state: ViewState,
+): Promise<ModalResponse | undefined> {
   // This comes before any call, so that a typo is reported at its field however slow Slack and OCP are.
   const errors = validateFields(state, form);
   if (Object.keys(errors).length > 0) return rejectInputs(errors);
+
+  // The form may have been open for an hour, so the user's role is checked again.
   const denial = await slack.users.checkRole(form.userId, 'requester');
   if (denial !== undefined) {
     slack.log.warn('denied', { user: form.userId, action: 'submit form', reason: denial });
     return rejectInputs({ [PHRASE_BLOCK_ID]: formatAccessDenied(denial, 'the channel') });
   }
+
   const approversError = await validateApprovers(slack, form);
   if (approversError !== undefined) return rejectInputs({ [APPROVERS_BLOCK_ID]: approversError });
 
   const spec = toRequestSpec(form);
   const secrets = parseFormSecrets(state, form);
   const prompts = getFormTakeoverPrompts(form);
+  // Without a target OCP, there are no takeover inputs to verify.
   if (prompts === undefined) return submitOrReportConflict(slack, { viewId, spec, secrets });
+
+  // The target's precheck reveals a wrong password now, while the clusters are still safe in the source.
   const { requester, migrations } = spec;
-  const result = await checkCredentials(slack, requester, { prompts, migrations, spec, secrets }).catch(
-    (error: unknown) => rejectTarget(form, toFailure(error)),
+  const check = await checkCredentials(slack, requester, { prompts, migrations, spec, secrets }).catch(
+    (error: unknown): CredentialCheck => ({
+      kind: 'refused',
+      response: rejectTarget(form, toFailure(error)),
+    }),
   );
-  if ('text' in result) return result;
+  if (check.kind === 'refused') return check.response;
+
+  const { result } = check;
   if (result.wrongPasswords.length > 0) return rejectPasswords(prompts.passwords, result.wrongPasswords);
   if (result.rejections.length > 0) return excludeRejectedClusters(form, result.rejections);
 
@@ -63,23 +79,29 @@ export async function submitForm(slack: ListenerContext, viewId: string, form: F
   });
 }
 
+/** Opens the request and resolves to `undefined`, unless another request has locked a cluster since the form loaded. */
 async function submitOrReportConflict(
   slack: ListenerContext,
   submission: RequestSubmission,
 ): Promise<ModalResponse | undefined> {
   const result = await slack.engine.submitRequest(submission);
   if ('opened' in result) return undefined;
-  const denial = {
+
+  const lockingRequest = result.busy;
+  slack.log.warn('denied', {
+    request: lockingRequest.id,
     user: submission.spec.requester,
     action: 'submit form',
     reason: 'cluster in open request',
-  };
-  slack.log.warn('denied', { request: result.busy.id, ...denial });
-  const text = await explainExistingRequest(slack, result.busy);
-  return { text, ...renderNoticeModal(text, []) };
+  });
+  const text = await explainExistingRequest(slack, lockingRequest);
+  return { text, ...renderRetryableNotice(text) };
 }
 
-/** Shows the form again without the clusters that the target cannot take over, whatever the user enters. */
+/**
+ * Shows the form again without the clusters that the target has rejected for a reason that no input can fix.
+ * If none is left, the error appears at the target field instead.
+ */
 function excludeRejectedClusters(form: FormModel, rejections: readonly ClusterRejection[]): ModalResponse {
   const findReason = (migration: readonly ClusterFacts[]) =>
     rejections.find((rejection) =>

@@ -23,16 +23,23 @@ export async function loadTargetRequirements(
 ): Promise<FormModel> {
   const { engine } = slack;
   const requests = await engine.loadActiveRequests();
+
+  // A migration is excluded if another request has reserved a cluster's name in the target, or if the preflight
+  // checks find a blocker now that they know the target.
   const remaining = excludeMigrations(form, (migration) => {
     const conflict = findConflictingRequest(requests, migration, target);
-    return conflict === undefined
-      ? listBlockers(migration, target, form.proxyNeighbors)[0]?.failure
-      : { cause: { code: 'name-reserved', ocp: target, requestId: conflict.id } };
+    if (conflict !== undefined) {
+      return { cause: { code: 'name-reserved', ocp: target, requestId: conflict.id } };
+    }
+    return listBlockers(migration, target, form.proxyNeighbors)[0]?.failure;
   });
+
+  // With an error, the form keeps all of its clusters, so that the user can choose another target for them.
   const clusters = listFormClusters(remaining);
   if (clusters.length === 0) {
     return { ...form, targetError: formatPlainFailure(remaining.excluded.at(-1)?.reason) };
   }
+
   try {
     return { ...remaining, ...(await engine.fetchTargetRequirements(target, clusters)) };
   } catch (error) {

@@ -29,18 +29,20 @@ export const FORM_CALLBACK_ID = 'form';
 /** The action ID prefix of buttons that open the form. Their value is an encoded selection. */
 export const OPEN_FORM_ACTION_ID = 'form.open';
 
+/** Renders the request form. Its session is the model, against which a submission is checked. */
 export function renderForm(form: FormModel): RenderedModal {
-  const { ocp, targetError } = form;
-  const preview = toRequestPreview(form);
   const blocks: KnownBlock[] = [
-    ...buildSections(formatIntro(form, preview), { maxBlocks: 20 }),
+    ...buildSections(formatIntro(form, toRequestPreview(form)), { maxBlocks: 20 }),
     ...listVisibleFields(form).flatMap((field) => field.render(form)),
-    ...(ocp.notice === undefined ? [] : [buildContextBlock(escapeText(ocp.notice, 1_000))]),
   ];
-  const buttons = { submit: targetError === undefined ? SUBMIT_LABEL : CHECK_AGAIN_LABEL, close: 'Cancel' };
+  const { notice } = form.ocp;
+  if (notice !== undefined) blocks.push(buildContextBlock(escapeText(notice, 1_000)));
+
+  // While the target cannot take the clusters over, submitting only loads the form again.
+  const submit = form.targetError === undefined ? SUBMIT_LABEL : CHECK_AGAIN_LABEL;
   const title = selectPlural(listFormClusters(form).length, 'Move Out Cluster', 'Move Out Clusters');
   return {
-    view: buildModal({ title, callbackId: FORM_CALLBACK_ID, blocks, ...buttons }),
+    view: buildModal({ title, callbackId: FORM_CALLBACK_ID, blocks, submit, close: 'Cancel' }),
     session: { ...form, kind: 'form' },
   };
 }
@@ -64,24 +66,24 @@ export function renderStandbyButtons(
   standbys: readonly ClusterIdentity[],
 ): Button[] {
   const standbyButtons = renderClusterButtons(standbys.slice(0, 3), (key) => `Move Out Standby ${key}`);
-  const canGoTogether = !selection.withStandbys && standbys.some(({ ocp }) => ocp === selection.ocp);
+
+  // Only a standby in the primary's OCP can join its request, and only if the selection has left standbys out.
+  const canMoveTogether = !selection.withStandbys && standbys.some(({ ocp }) => ocp === selection.ocp);
+  if (!canMoveTogether) return standbyButtons;
+
   const label = standbys.length === 1 ? 'Move Both Clusters' : 'Move Primary and Standbys';
-  const groupButton = buildButton(
-    label,
-    `${OPEN_FORM_ACTION_ID}.both`,
-    encodeSelection({ ...selection, withStandbys: true }),
-  );
-  return canGoTogether ? [groupButton, ...standbyButtons] : standbyButtons;
+  const value = encodeSelection({ ...selection, withStandbys: true });
+  return [buildButton(label, `${OPEN_FORM_ACTION_ID}.both`, value), ...standbyButtons];
 }
 
 /** Renders a button for each similar cluster. */
 export function renderSuggestionButtons(suggestions: readonly ClusterIdentity[]): Button[] {
-  return renderClusterButtons(suggestions, (key, ocp) => `${key} in OCP ${ocp}`);
+  return renderClusterButtons(suggestions, (key, ocpName) => `${key} in OCP ${ocpName}`);
 }
 
 function renderClusterButtons(
   clusters: readonly ClusterIdentity[],
-  formatLabel: (key: string, ocp: string) => string,
+  formatLabel: (key: string, ocpName: string) => string,
 ): Button[] {
   return clusters.map((cluster, index) => {
     const key = getClusterKey(cluster);
@@ -93,29 +95,25 @@ function renderClusterButtons(
 /** Reloads the modal's selection from its session, because 50 cluster keys do not fit in a button value. */
 export const CHECK_AGAIN_ACTION_ID = `${OPEN_FORM_ACTION_ID}.again`;
 
-/**
- * Renders a mrkdwn notice in place of the form.
- *
- * @param extraButtons If given, even as an empty list, they are shown together with a Check Again button.
- */
-export function renderNoticeModal(text: string, extraButtons?: readonly Button[]): RenderedModal {
-  const row =
-    extraButtons === undefined
-      ? []
-      : buildButtonRow([...extraButtons, buildButton(CHECK_AGAIN_LABEL, CHECK_AGAIN_ACTION_ID, 'again')]);
-  return {
-    view: buildModal({
-      callbackId: FORM_CALLBACK_ID,
-      blocks: [...buildSections(text.split('\n'), { maxBlocks: 5 }), ...row],
-    }),
-  };
+/** Renders a mrkdwn notice in place of the form, above a row of buttons if there are any. */
+export function renderNoticeModal(text: string, buttons: readonly Button[] = []): RenderedModal {
+  const blocks: KnownBlock[] = buildSections(text.split('\n'), { maxBlocks: 5 });
+  if (buttons.length > 0) blocks.push(...buildButtonRow([...buttons]));
+
+  return { view: buildModal({ callbackId: FORM_CALLBACK_ID, blocks }) };
+}
+
+/** Renders a notice about something that may change. A Check Again button follows the other buttons. */
+export function renderRetryableNotice(text: string, otherButtons: readonly Button[] = []): RenderedModal {
+  const checkAgain = buildButton(CHECK_AGAIN_LABEL, CHECK_AGAIN_ACTION_ID, 'again');
+  return renderNoticeModal(text, [...otherButtons, checkAgain]);
 }
 
 /**
  * Renders a button that opens the picker with an OCP's eligible clusters. Its label has no count, because they
  * are determined on click.
  */
-export function renderSelectAllButton(ocp: string): Button {
-  const value = encodeSelection({ ocp, withStandbys: true });
+export function renderSelectAllButton(ocpName: string): Button {
+  const value = encodeSelection({ ocp: ocpName, withStandbys: true });
   return buildButton('Select All Eligible Clusters', `${OPEN_FORM_ACTION_ID}.all`, value);
 }

@@ -45,12 +45,15 @@ export async function handleCardClick(
 ): Promise<void> {
   const value = parseButtonValue(action.type === 'overflow' ? action.selected_option.value : action.value);
   if (value === undefined || !canAppearIn(body.view, value.action)) return;
+
   await withRequestId(value.id, async () => {
     const request = await slack.engine.requireRequest(value.id);
-    const isRedirected =
-      findParentTs(body) === undefined
-        ? await redirectStaleCard(slack, body, value.id)
-        : await redirectStaleAlert(slack, body, request, value);
+
+    // Old messages keep their buttons. A click on an outdated one only leads the user to the current state.
+    const isOnAlert = findParentTs(body) !== undefined;
+    const isRedirected = isOnAlert
+      ? await redirectStaleAlert(slack, body, request, value)
+      : await redirectStaleCard(slack, body, value.id);
     if (!isRedirected) await runCardAction(slack, body, request, value);
   });
 }
@@ -71,6 +74,7 @@ export async function handleConfirmationSubmission(
   await handleModalSubmission(slack, args, session.onSubmit);
 }
 
+/** Does what a button stands for. Most buttons only open a modal, and their action is taken when that is submitted. */
 async function runCardAction(
   slack: ListenerContext,
   click: CardClick,
@@ -81,36 +85,40 @@ async function runCardAction(
   const userId = click.user.id;
   const triggerId = click.trigger_id;
   const view = createRequestView(slack, request);
+
+  // A new request for the clusters that can be requested again starts with this request's choices.
   if (action === 'request-again') {
-    const selection = {
-      ocp: view.spec.source,
-      clusters: view.status.requestableClusters.map(({ key }) => key),
-      withStandbys: true,
-    };
-    return openForm(slack, triggerId, {
-      userId,
-      selection,
-      values: toFormValues(view.spec, view.now),
-    });
+    const clusters = view.status.requestableClusters.map(({ key }) => key);
+    const selection = { ocp: view.spec.source, clusters, withStandbys: true };
+    return openForm(slack, triggerId, { userId, selection, values: toFormValues(view.spec, view.now) });
   }
+
+  // The task, the details and the summary only show something.
   const callbackId = toCardActionId(action);
   if (!isRequestAction(action)) {
     return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
       loadInfoModal(slack, request, { action, userId, view }),
     );
   }
+
   const header = { title: formatSubmitLabel(action, view.status), callbackId };
   const decision = { userId, id, kind: action, versionToken };
-  const replacedViewId = click.view?.type === 'modal' ? click.view.id : undefined;
+
+  // This button also appears in a notice of the request form, whose modal the confirmation then takes over.
   if (action === 'close-follow-ups') {
+    const replacedViewId = click.view?.type === 'modal' ? click.view.id : undefined;
     return openModal(slack, triggerId, { ...header, replacedViewId }, () =>
       prepareClosing(slack, { header, decision }, value.cluster),
     );
   }
+
+  // An action without risk or input is taken at once. Every other one must be confirmed.
   if (ACTIONS[action].isHarmless?.(request)) {
     const denial = await recordDecision(slack, decision);
-    return denial && replyPrivately(slack, click, denial.text);
+    if (denial !== undefined) await replyPrivately(slack, click, denial.text);
+    return;
   }
+
   const loadingText = needsOcpCheck(request, action) ? 'Checking the OCPs…' : undefined;
   return openModal(slack, triggerId, { ...header, loadingText }, () =>
     prepareConfirmation(slack, request, { header, decision }),
@@ -122,18 +130,23 @@ async function loadInfoModal(
   slack: ListenerContext,
   request: MigrationRequest,
   { action, userId, view }: { action: CardAction; userId: string; view: RequestView },
-) {
+): Promise<string[]> {
+  // The requester may always view their own request.
   const denial = request.spec.requester === userId ? undefined : await authorizeViewer(slack, userId, action);
   if (denial !== undefined) return [denial];
+
   if (action === 'task') {
     const report = await slack.engine.fetchTaskReport(request);
+    // If the OCP cannot be read, the modal shows the error together with the task's last observed state.
     const error = 'error' in report ? reportError(slack, 'task view', report.error) : undefined;
     return formatTask(view, { ...report, error });
   }
+
   if (action === 'summary') {
     const summary = await deliverSummary(slack, view, { userId, surface: 'modal' });
     return compact([slack.engine.hasSkippedRecords() && SKIPPED_RECORDS_WARNING, ...summary]);
   }
+
   return formatDetails(view);
 }
 
@@ -145,16 +158,24 @@ async function redirectStaleCard(slack: ListenerContext, click: CardClick, id: s
   const { message, channel } = click;
   const { card } = await slack.cursors.loadCursor(id);
   const ts = message?.ts;
-  // An ephemeral card has no `ts`. A card newer than the cursor's was just posted and is not saved yet.
+
+  // A message's `ts` is its ID and the time of its posting. An ephemeral card has none, and a card that is newer than
+  // the cursor's was just posted and is not saved yet.
   if (ts === undefined || card === undefined || ts >= card.ts) return false;
+
   const text = formatOutdatedCard(formatLink(await slack.fetchCardLink(id), id));
-  await slack.clients.interactive.chat
-    .update({ channel: channel?.id ?? '', ts, text, blocks: [buildSection(text)] })
-    // A workspace may forbid edits.
-    .catch((error: unknown) => {
-      reportError(slack, 'card update', error, { request: id });
-      return replyPrivately(slack, click, text);
+  try {
+    await slack.clients.interactive.chat.update({
+      channel: channel?.id ?? '',
+      ts,
+      text,
+      blocks: [buildSection(text)],
     });
+  } catch (error) {
+    // A workspace may forbid edits, so the user gets the link in a private reply instead.
+    reportError(slack, 'card update', error, { request: id });
+    await replyPrivately(slack, click, text);
+  }
   return true;
 }
 
@@ -165,17 +186,19 @@ async function redirectStaleAlert(
   request: MigrationRequest,
   { action, id, versionToken }: CardButtonValue,
 ): Promise<boolean> {
+  // A button that only shows something is never out of date.
   if (!isRequestAction(action)) return false;
+
+  // The version token tells whether the action is offered for the same situation as when the alert was posted.
   const view = createRequestView(slack, request);
   const isOffered = view.status.actions.some(
     (offer) => offer.kind === action && offer.versionToken === versionToken,
   );
   if (isOffered) return false;
-  await openModal(
-    slack,
-    click.trigger_id,
-    { title: 'Earlier Alert', callbackId: toCardActionId(action) },
-    async () => formatStaleClickNotice(view, formatLink(await slack.fetchCardLink(id), id)),
+
+  const header = { title: 'Earlier Alert', callbackId: toCardActionId(action) };
+  await openModal(slack, click.trigger_id, header, async () =>
+    formatStaleClickNotice(view, formatLink(await slack.fetchCardLink(id), id)),
   );
   return true;
 }

@@ -39,6 +39,7 @@ interface Subcommand {
 }
 
 const STATUS: Subcommand = { name: 'status', handle: warnIfIncomplete(handleStatusCommand) };
+const TYPED_ACTION: Subcommand = { name: 'status', handle: warnIfIncomplete(handleActionCommand) };
 
 export const SUBCOMMANDS: readonly Subcommand[] = [
   { name: 'list', handle: warnIfIncomplete(handleListCommand) },
@@ -48,7 +49,10 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   { name: 'help', handle: renderHelp, isOpenToWorkspace: true },
 ];
 
-/** A cluster with one of these names is requested by its key, like one that is named after a subcommand. */
+/**
+ * Words that users type in the hope of taking an action, as in `/moveout pause`. A cluster with such a name must be
+ * requested by its key, like one that is named after a subcommand.
+ */
 const ACTION_WORDS = [...ACTION_KINDS, 'stop', 'abort', 'continue', 'rollback'];
 
 /** Handles the slash command. Text that is not a subcommand opens the request form. */
@@ -57,12 +61,16 @@ export async function handleCommand(
   { command, respond }: SlackCommandMiddlewareArgs,
 ): Promise<void> {
   const userId = command.user_id;
+
   // A name that is copied from a message keeps its code or bold markup.
   const text = command.text.replaceAll(/[`*]/g, '');
   // The input is truncated to bound the search for similar names. The keys of a full request still fit.
   const words = text.trim().slice(0, 4_000).split(/\s+/);
+
+  // The name of an OCP alone, as in `/moveout hz`, is short for `/moveout status hz`.
   const isOcpName = findNamedOcp(slack, words.join(' ')) !== undefined;
   const { subcommand, argument } = parseCommand(isOcpName ? ['status', ...words] : words);
+
   if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
   await runSubcommand(slack, subcommand, { argument, userId, respond });
 }
@@ -75,6 +83,7 @@ export function handleSuggestionClick(
   return runSubcommand(slack, STATUS, { argument: action.value ?? '', userId: body.user.id, respond });
 }
 
+/** Runs a subcommand if the user may use it, and responds with a message that only they can see. */
 async function runSubcommand(
   slack: ListenerContext,
   subcommand: Subcommand,
@@ -84,6 +93,7 @@ async function runSubcommand(
   const denial = await authorizeViewer(slack, userId, subcommand.name, role);
   const response =
     denial === undefined ? await subcommand.handle(slack, argument, userId) : buildMessage(denial);
+
   await respond({ ...response, response_type: 'ephemeral' }).catch((cause: unknown) => {
     throw new SlackError('The response to a command could not be sent.', { cause });
   });
@@ -99,12 +109,16 @@ function parseCommand(words: readonly string[]): {
   const [first = '', ...rest] = words;
   const subcommand = SUBCOMMANDS.find(({ name }) => name === first.toLowerCase());
   if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
+
+  // A request's ID alone asks for its status.
   if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return { subcommand: STATUS, argument: first };
-  if (!ACTION_WORDS.includes(first.toLowerCase())) return { argument: words.join(' ') };
-  return {
-    subcommand: { name: 'status', handle: warnIfIncomplete(handleActionCommand) },
-    argument: rest.join(' '),
-  };
+
+  // Actions are taken only with buttons, so a typed one shows where those are.
+  if (ACTION_WORDS.includes(first.toLowerCase())) {
+    return { subcommand: TYPED_ACTION, argument: rest.join(' ') };
+  }
+
+  return { argument: words.join(' ') };
 }
 
 /** Makes a subcommand that shows stored records say so if some were skipped. */
@@ -123,6 +137,8 @@ function warnIfIncomplete(handle: Subcommand['handle']): Subcommand['handle'] {
 async function handleListCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
   const overview = await loadOverview(slack);
   const { listings } = overview;
+
+  // A name counts as unmatched only if every OCP has responded, because the cluster may be in one that has not.
   const isComplete = listings.every((listing) => 'clusters' in listing);
   if (query !== '' && isComplete && listMatchingClusters(listings, query).length === 0) {
     return explainNoMatch(slack, query, listings);
@@ -142,6 +158,7 @@ async function handleHistoryCommand(
     return buildMessage('Summary', await deliverSummary(slack, view, { userId, surface: 'message' }));
   }
 
+  // Any other query is a cluster's name. If no ended request has that cluster, its status is the best answer.
   const ended = await slack.engine.loadEndedRequests(HISTORY_LIMIT.entries, query === '' ? undefined : query);
   if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
   return renderHistory(await loadOverview(slack), await loadListedRequests(slack, ended), query);

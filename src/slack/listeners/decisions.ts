@@ -16,7 +16,7 @@ import {
 } from '../form/fields/takeover.ts';
 import { checkCredentials, rejectPasswords } from '../form/password-check.ts';
 import { recheckFollowUps } from '../listed-requests.ts';
-import { type ModalHeader, rejectInputs } from '../modals/lifecycle.ts';
+import { type ModalContent, type ModalHeader, rejectInputs } from '../modals/lifecycle.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
 import { buildModal } from '../text/blocks.ts';
@@ -58,16 +58,20 @@ interface PendingConfirmation extends Pick<ActionPreparation, 'prompts' | 'clust
 export async function prepareConfirmation(
   slack: ListenerContext,
   request: MigrationRequest,
-  { decision: click, ...pending }: PendingConfirmation,
-) {
-  const { kind, userId } = click;
+  { header, decision }: PendingConfirmation,
+): Promise<ModalContent> {
+  const { kind, userId } = decision;
   const preparation = await slack.engine.prepareAction(request, userId, kind);
-  if ('denial' in preparation) return [reportDenial(slack, click, preparation.denial, request)];
-  const { unreachableOcps, ...takeover } = preparation;
+  if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
+
+  const { unreachableOcps, ...takeoverInputs } = preparation;
   const body = renderConfirmation(kind, createRequestView(slack, request), unreachableOcps);
+
   // The decision records what the user is shown. It is denied if that has changed by the time it is submitted.
-  const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
-  return renderPendingConfirmation(slack, { ...pending, ...takeover, decision, body });
+  let shownDecision: CardDecision = { ...decision, unreachableOcps };
+  if (kind === 'approve') shownDecision = { ...shownDecision, spec: request.spec };
+
+  return renderPendingConfirmation(slack, { header, ...takeoverInputs, decision: shownDecision, body });
 }
 
 /** Builds the Close Follow-Ups modal for all clusters or the one with this key, or returns the denial message. */
@@ -75,13 +79,16 @@ export async function prepareClosing(
   slack: ListenerContext,
   { header, decision }: PendingConfirmation,
   clusterKey: string | undefined,
-) {
+): Promise<ModalContent> {
   const { id, kind, userId } = decision;
+
   // The user may just have fixed something in a console, which can reveal the next follow-up.
   await recheckFollowUps(slack);
   const request = await slack.engine.requireRequest(id);
   const preparation = await slack.engine.prepareAction(request, userId, kind);
   if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
+
+  // A button for one cluster offers only that cluster's follow-ups, which may all be resolved by now.
   const fullView = createRequestView(slack, request);
   const view = clusterKey === undefined ? fullView : filterFollowUps(fullView, (key) => key === clusterKey);
   if (view.status.followUps.length === 0) {
@@ -92,10 +99,13 @@ export async function prepareClosing(
   return renderConfirmationModal({ header, decision }, blocks, async (state) => {
     const followUps = selectFollowUps(view.status.followUps, state);
     if (followUps.length === 0) return rejectInputs({ [KINDS_BLOCK_ID]: NOTHING_SELECTED });
+
+    // Whether a reason is required depends on the selection, so Slack cannot enforce it.
     const reason = getTextValue(state, REASON_BLOCK_ID).trim();
     if (reason === '' && followUps.some((followUp) => needsReason(followUp, request.spec))) {
       return rejectInputs({ [REASON_BLOCK_ID]: OVERRIDE_REASON_REQUIRED });
     }
+
     const denial = await recordDecision(slack, { ...decision, followUps, reason });
     return denial ?? { text: FOLLOW_UPS_CLOSED };
   });
@@ -104,9 +114,12 @@ export async function prepareClosing(
 /** Returns the follow-ups that a user has selected in the Close Follow-Ups modal. */
 export function selectFollowUps(followUps: readonly FollowUp[], state: ViewState): FollowUp[] {
   const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
-  // The modal has a select only where there is a choice.
-  const isSelected = (blockId: string, value: string | undefined) =>
-    value === undefined || state[blockId] === undefined || getSelectedValues(state, blockId).includes(value);
+
+  // A select does not restrict a follow-up that has no cluster or OBProxy. The modal omits it if there is no choice.
+  const isSelected = (blockId: string, value: string | undefined) => {
+    if (value === undefined || state[blockId] === undefined) return true;
+    return getSelectedValues(state, blockId).includes(value);
+  };
 
   return followUps.filter(
     (followUp) =>
@@ -138,26 +151,23 @@ function renderConfirmationModal(
   };
 }
 
+/** Renders the confirmation with any takeover inputs. Submitting it checks them, and then records the decision. */
 function renderPendingConfirmation(slack: ListenerContext, confirmation: PendingConfirmation): RenderedModal {
   const { decision, body = [], prompts } = confirmation;
   const blocks = [...body, ...renderRecoveryFields(prompts)];
+
   return renderConfirmationModal(confirmation, blocks, async (state) => {
-    const enteredSecrets = parseTakeoverSecrets(prompts, state);
     const errors = validateTakeoverInputs(prompts, state);
     if (Object.keys(errors).length > 0) return rejectInputs(errors);
-    const errorResponse = await verifyPasswords(slack, confirmation, enteredSecrets);
-    return (
-      errorResponse ??
-      recordDecision(
-        slack,
-        {
-          ...decision,
-          reason: getTextValue(state, REASON_BLOCK_ID),
-          coversRest: getSelectedValues(state, REST_BLOCK_ID).length > 0,
-        },
-        prompts && enteredSecrets,
-      )
-    );
+
+    const enteredSecrets = parseTakeoverSecrets(prompts, state);
+    const rejection = await verifyPasswords(slack, confirmation, enteredSecrets);
+    if (rejection !== undefined) return rejection;
+
+    const reason = getTextValue(state, REASON_BLOCK_ID);
+    const coversRest = getSelectedValues(state, REST_BLOCK_ID).length > 0;
+    const secrets = prompts === undefined ? undefined : enteredSecrets;
+    return recordDecision(slack, { ...decision, reason, coversRest }, secrets);
   });
 }
 
@@ -169,19 +179,23 @@ async function verifyPasswords(
 ): Promise<ModalResponse | undefined> {
   const { prompts, clusters = [], decision } = confirmation;
   if (prompts === undefined) return undefined;
+
+  // An empty input changes nothing, so only the clusters with a new password are checked.
   const hasEnteredPassword = (key: string) =>
     enteredSecrets['root@sys']?.[key] !== undefined || enteredSecrets['proxyro@sys']?.[key] !== undefined;
   const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
   const check = { prompts, migrations, secrets: enteredSecrets, requestId: decision.id };
-  const result = await checkCredentials(slack, decision.userId, check).catch((error: unknown) => {
+
+  const outcome = await checkCredentials(slack, decision.userId, check).catch((error: unknown) => {
     // The secrets are checked again before the takeover, so an unreachable OCP does not block the decision.
     if (error instanceof OcpError) return undefined;
     throw error;
   });
-  if (result === undefined || 'text' in result) return result;
-  if (result.wrongPasswords.length === 0) return undefined;
+  if (outcome === undefined) return undefined;
+  if (outcome.kind === 'refused') return outcome.response;
 
-  return rejectPasswords(prompts.passwords, result.wrongPasswords);
+  const { wrongPasswords } = outcome.result;
+  return wrongPasswords.length === 0 ? undefined : rejectPasswords(prompts.passwords, wrongPasswords);
 }
 
 /** Passes a decision to the engine. Resolves to `undefined` once it is stored, or else to the denial message. */
@@ -195,12 +209,13 @@ export async function recordDecision(
   return { text: reportDenial(slack, decision, result.denial, result.request) };
 }
 
+/** Logs why a decision was denied, and returns the mrkdwn that tells the user. */
 function reportDenial(
   slack: ListenerContext,
   { kind, id, userId }: CardDecision,
   denial: Denial,
   request: MigrationRequest,
-) {
+): string {
   slack.log.warn('denied', { request: id, user: userId, action: kind, reason: denial });
   return formatDenial(denial, kind, slack.engine.getStatus(request), formatChannel(slack.channel));
 }

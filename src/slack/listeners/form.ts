@@ -29,11 +29,16 @@ function getFormSession({ modalSessions, clock }: ListenerContext, viewId: strin
   return session?.kind === 'draft' ? session : undefined;
 }
 
+async function showSessionExpired(slack: ListenerContext, viewId: string): Promise<void> {
+  await updateModal(slack, viewId, renderNoticeModal(SESSION_EXPIRED_MESSAGE));
+}
+
 /** Opens the form for a button's clusters. A button inside a modal reuses that modal. */
 export async function handleOpenFormClick(
   slack: ListenerContext,
   { body, action }: SlackActionMiddlewareArgs<BlockAction<ButtonAction>>,
 ): Promise<void> {
+  // A button in a message or in App Home opens a new modal.
   const { view } = body;
   if (view === undefined || view.type === 'home') {
     return openForm(slack, body.trigger_id, {
@@ -41,28 +46,35 @@ export async function handleOpenFormClick(
       selection: parseSelection(action.value),
     });
   }
+
   const session = getFormSession(slack, view.id);
-  if (session === undefined) {
-    return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
-  }
+  if (session === undefined) return showSessionExpired(slack, view.id);
+
   await updateModal(slack, view.id, { view: renderLoadingView() });
+
+  // Check Again repeats the modal's own selection. Every other button carries one in its value.
   const selection =
     action.action_id === CHECK_AGAIN_ACTION_ID ? session.selection : parseSelection(action.value);
   await populateForm(slack, view.id, { ...session, selection });
 }
 
+/** Replaces a submitted cluster picker with the form for the picked clusters. */
 export async function handlePickerSubmission(
   slack: ListenerContext,
   { ack, view }: ViewSubmissionArgs,
 ): Promise<void> {
   const session = getFormSession(slack, view.id);
   if (session === undefined) return ack(buildErrorAction(view));
+
+  // Only the picker that "Select all" has filled has a preselection, and its inputs differ from the empty one's.
   const { preselection } = session;
   const selection =
     preselection === undefined
       ? parsePickedClusters(view.state.values)
       : parseFilledPicker(view.state.values, preselection);
   if ('errors' in selection) return ack({ response_action: 'errors', errors: selection.errors });
+
+  // Loading the clusters may take longer than Slack waits for the ack.
   await ackWithPlaceholder(slack, { ack, view }, renderLoadingView());
   await populateForm(slack, view.id, { ...session, selection });
 }
@@ -74,15 +86,17 @@ export async function handleFieldChange(
 ): Promise<void> {
   if (view === undefined) return;
   const session = getFormSession(slack, view.id);
-  if (session === undefined) {
-    return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
-  }
+  if (session === undefined) return showSessionExpired(slack, view.id);
+
   // While the form is loading or being checked, the choice is left to the next choice or submission.
   if (session.kind === 'draft' || session.isSubmitting) return;
+
+  // Another target has other requirements, which must be loaded. The source's clusters are not read again.
   const form = applyViewState(session, view.state.values, DYNAMIC_FIELD_IDS);
   if (form.values.target !== session.values.target) {
     return populateForm(slack, view.id, form, form.loadedClusters);
   }
+
   await updateModal(slack, view.id, renderForm(form));
 }
 
@@ -93,10 +107,7 @@ export async function handleAddClustersClick(
 ): Promise<void> {
   if (view === undefined) return;
   const session = getFormSession(slack, view.id);
-  if (session === undefined) {
-    await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE));
-    return;
-  }
+  if (session === undefined) return showSessionExpired(slack, view.id);
   if (session.kind === 'draft' || session.isSubmitting) return;
 
   // The host field is replaced by one with more hosts, so Slack does not keep its choices.
@@ -106,6 +117,7 @@ export async function handleAddClustersClick(
   await populateForm(slack, view.id, { ...form, selection });
 }
 
+/** Submits the request form, provided that the user has seen every field that their choices require. */
 export async function handleFormSubmission(
   slack: ListenerContext,
   { ack, body, view }: ViewSubmissionArgs,
@@ -113,23 +125,28 @@ export async function handleFormSubmission(
   const rendered = getFormSession(slack, view.id);
   if (rendered === undefined) return ack(buildErrorAction(view));
   if (rendered.kind === 'draft') return ack(buildErrorAction(view, FORM_LOADING_MESSAGE));
+
+  // The user may have changed a choice, such as the target, and submitted before the form had its new fields. The form
+  // is then loaded again instead, as it is after a target error. A click during a submission is rejected further down.
   const updated = applyViewState(rendered, view.state.values, DYNAMIC_FIELD_IDS);
   if (!rendered.isSubmitting && !isRenderedWithChoices(rendered, updated)) {
     await ack(buildErrorAction(view, rendered.targetError ?? FORM_LOADING_MESSAGE));
     return populateForm(slack, view.id, updated);
   }
+
   await handleModalSubmission(slack, { ack, body, view }, (state) =>
     submitForm(slack, view.id, applyViewState(rendered, state), state),
   );
 }
 
 /** Whether the rendered form had all the fields that the submitted choices require. */
-function isRenderedWithChoices(
-  { values, takeoverRequirements }: FormModel,
-  { values: { target, start, hasOwnPasswords = false } }: FormModel,
-): boolean {
-  const hasTargetFields =
-    takeoverRequirements !== undefined || target === undefined || target === MANUAL_TAKEOVER;
-  const hasPasswordFields = hasOwnPasswords === (values.hasOwnPasswords ?? false);
-  return hasTargetFields && hasPasswordFields && target === values.target && start.kind === values.start.kind;
+function isRenderedWithChoices(rendered: FormModel, submitted: FormModel): boolean {
+  const { target, start, hasOwnPasswords = false } = submitted.values;
+  if (target !== rendered.values.target) return false;
+  if (start.kind !== rendered.values.start.kind) return false;
+  if (hasOwnPasswords !== (rendered.values.hasOwnPasswords ?? false)) return false;
+
+  // The takeover fields are missing if the target could not be read, or could take none of the clusters.
+  const hasTargetOcp = target !== undefined && target !== MANUAL_TAKEOVER;
+  return !hasTargetOcp || rendered.takeoverRequirements !== undefined;
 }

@@ -42,6 +42,8 @@ export function registerListeners(app: App, slack: ListenerContext): void {
   app.view<ViewSubmitAction>(PICKER_ID, (args) => handlePickerSubmission(slack, args));
   app.view<ViewSubmitAction>(FORM_CALLBACK_ID, (args) => handleFormSubmission(slack, args));
   app.view<ViewSubmitAction>(CARD_ACTION_PATTERN, (args) => handleConfirmationSubmission(slack, args));
+
+  // The pattern matches every modal.
   app.view({ callback_id: /(?:)/, type: 'view_closed' }, async ({ ack, view }) => {
     slack.modalSessions.delete(view.id);
     await ack();
@@ -58,8 +60,11 @@ export function registerListeners(app: App, slack: ListenerContext): void {
 
 /** Logs an error that escapes a listener, and notifies the affected user by direct message. */
 async function handleError(slack: ListenerContext, error: Error, userId: string | undefined): Promise<void> {
+  // Bolt wraps what a listener throws, and keeps that as `original`.
   const thrown = 'original' in error ? error.original : error;
   reportError(slack, 'listener', thrown, { user: userId });
+
+  // If Slack rejects the bot's token, the message could not be sent either.
   if (userId === undefined || isTokenError(error)) return;
   await sendPrivateMessage(slack.clients, { userId }, formatActionError(thrown)).catch((sendError: unknown) =>
     reportError(slack, 'error notification', sendError, { user: userId }),

@@ -3,10 +3,11 @@ import { REQUEST_ID_PATTERN } from '../../domain/events/events.ts';
 import { isUnfinished } from '../../domain/migration/migration.ts';
 import { findClusterByName } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
+import type { OcpDescription } from '../../ports/ocp-client.ts';
 import { reportError } from '../client/error-reporter.ts';
 import type { ListenerContext } from '../context.ts';
 import { createViewContext } from '../context.ts';
-import { explainUnmatchedName } from '../form/loader.ts';
+import { explainUnmatchedName } from '../form/name-resolver.ts';
 import { renderSelectAllButton } from '../form/view.ts';
 import {
   loadListedRequest,
@@ -40,17 +41,19 @@ export async function handleStatusCommand(slack: ListenerContext, query: string)
     );
   }
 
+  // The query is a request's ID, or the name of a cluster, which several open requests may include.
   const openRequests = await slack.engine.loadOpenRequests();
   const requestById = await loadRequestById(slack, query);
   const matches = requestById ? [requestById] : listRequestsFor(query, openRequests);
   if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
+
   const [request] = matches;
   if (request === undefined) return loadClusterStatus(slack, query);
   return renderRequestStatus(await loadListedRequest(slack, request), query);
 }
 
 /** Finds the OCP that a user has named. In practice mode, they may omit the prefix of its name. */
-export function findNamedOcp({ engine }: ListenerContext, query: string) {
+export function findNamedOcp({ engine }: ListenerContext, query: string): OcpDescription | undefined {
   const typed = query.toLowerCase().replace(/^ocp /, '');
   return engine.ocps.find(({ name }) => [typed, `practice-${typed}`].includes(name));
 }
@@ -102,26 +105,27 @@ export async function explainNoMatch(
   query: string,
   listings: readonly OcpListing[],
 ): Promise<MessageContent> {
-  const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
-  return isUnknown ? renderUnknownName(text, suggestions) : buildMessage(text);
+  const explanation = await explainUnmatchedName(slack, query, listings);
+  if (explanation.kind === 'known') return buildMessage(explanation.text);
+  return renderUnknownName(explanation.text, explanation.suggestions);
 }
 
 /** Handles `/moveout status <ocp>`: says whether the OCP can be decommissioned, and what must move first. */
-async function handleOcpStatusCommand(slack: ListenerContext, ocp: string): Promise<MessageContent> {
-  const assessment = await slack.engine.assessOcp(ocp);
+async function handleOcpStatusCommand(slack: ListenerContext, ocpName: string): Promise<MessageContent> {
+  const assessment = await slack.engine.assessOcp(ocpName);
   const unsettledRequests = await loadListedRequests(slack, assessment.unsettledRequests);
   const report = { ...createViewContext(slack), ...assessment, unsettledRequests };
-  return renderDecommissionReport(report, renderSelectAllButton(ocp));
+  return renderDecommissionReport(report, renderSelectAllButton(ocpName));
 }
 
 /** Says why an OCP could not be assessed, and still shows the requests from and to it. */
 async function explainMissingVerdict(
   slack: ListenerContext,
-  ocp: string,
+  ocpName: string,
   error: unknown,
 ): Promise<MessageContent> {
   const reason = escapeText(reportError(slack, 'status command', error), 800);
   const active = await slack.engine.loadActiveRequests();
-  const requests = active.filter(({ spec }) => spec.source === ocp || spec.target === ocp);
-  return renderMissingVerdict(ocp, reason, await loadListedRequests(slack, requests));
+  const requests = active.filter(({ spec }) => spec.source === ocpName || spec.target === ocpName);
+  return renderMissingVerdict(ocpName, reason, await loadListedRequests(slack, requests));
 }

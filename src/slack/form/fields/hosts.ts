@@ -8,7 +8,6 @@ import {
   sortHosts,
 } from '../../../domain/cluster/cluster.ts';
 import { classifyHost, type HostDisposition } from '../../../domain/hosts/classification.ts';
-import { groupBy } from '../../../lib/grouping.ts';
 import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
 import {
   buildCheckboxes,
@@ -24,6 +23,7 @@ import {
   type FormModel,
   type FormValues,
   isHostRetained,
+  listFormClusters,
   listFormHosts,
   listFormProxies,
   listPlannedMigrations,
@@ -31,7 +31,14 @@ import {
 
 export const HOSTS_BLOCK_ID = 'hosts';
 
-function classifyHosts(form: FormModel) {
+/** A host of one of the form's clusters, and whether it may be deleted. */
+interface ClassifiedHost {
+  readonly host: Host;
+  readonly disposition: HostDisposition;
+}
+
+/** Classifies the hosts as they will be at the move-out. A host that two clusters share appears twice. */
+function classifyHosts(form: FormModel): ClassifiedHost[] {
   return listPlannedMigrations(form)
     .flat()
     .flatMap((facts) =>
@@ -39,28 +46,34 @@ function classifyHosts(form: FormModel) {
     );
 }
 
-const listDeletableHosts = (form: FormModel) =>
-  classifyHosts(form).flatMap(({ host, disposition }) => (disposition.kind === 'delete' ? [host] : []));
+/** Lists the hosts that may be deleted, including those that the user has chosen to retain. */
+function listDeletableHosts(form: FormModel): Host[] {
+  return classifyHosts(form)
+    .filter(({ disposition }) => disposition.kind === 'delete')
+    .map(({ host }) => host);
+}
 
 /** Renders the hosts that will be deleted, followed by those that must be retained and why. */
 export function renderHostsField(form: FormModel): KnownBlock[] {
+  return [...renderDeletableHosts(form), ...renderVacatedHosts(form), ...renderUndeletableHosts(form)];
+}
+
+/** Names the hosts that stay in the source whatever the user selects, each with the reason. */
+function renderUndeletableHosts(form: FormModel): KnownBlock[] {
+  const allHosts = listFormHosts(form);
+
   // A host that two clusters share is listed once.
-  const retained = groupBy(
-    classifyHosts(form).flatMap(({ host, disposition }) =>
-      disposition.kind === 'delete' ? [] : { host, disposition },
-    ),
-    ({ host }) => host.address,
-  );
-  const names = retained.map(
-    ([{ host, disposition }]) =>
-      `${formatCode(formatHostName(host, listFormHosts(form)))} (${formatRetention(host, disposition, form)})`,
-  );
-  const retainedText = `Staying in OCP ${form.ocp.name}: ${joinItems(names)}`;
-  return [
-    ...renderDeletableHosts(form),
-    ...renderVacatedHosts(form),
-    ...(names.length === 0 ? [] : buildSections([retainedText], { maxBlocks: 3 })),
-  ];
+  const entriesByAddress = new Map<string, string>();
+  for (const { host, disposition } of classifyHosts(form)) {
+    if (disposition.kind === 'delete' || entriesByAddress.has(host.address)) continue;
+
+    const name = formatCode(formatHostName(host, allHosts));
+    entriesByAddress.set(host.address, `${name} (${formatRetention(host, disposition, form)})`);
+  }
+  if (entriesByAddress.size === 0) return [];
+
+  const text = `Staying in OCP ${form.ocp.name}: ${joinItems([...entriesByAddress.values()])}`;
+  return buildSections([text], { maxBlocks: 3 });
 }
 
 /** Names the hosts that are deleted only once an OBProxy has left them. */
@@ -81,28 +94,31 @@ function renderVacatedHosts(form: FormModel): KnownBlock[] {
 
 const SERVICE_LABELS: Readonly<Record<string, string>> = { OB_PROXY: 'OBProxy', OB_CLUSTER: 'cluster' };
 
+/** Says in mrkdwn why a host cannot be deleted, such as "also runs OBProxy `odp-pay`". */
 function formatRetention(
   host: Host,
   disposition: Exclude<HostDisposition, { kind: 'delete' }>,
-  { ocp: { name: source }, migrations }: FormModel,
+  form: FormModel,
 ): string {
   if (disposition.kind === 'unknown') {
     return `Moveout could not read its services from ${formatOcps(disposition.unreadableOcps)}`;
   }
   if (disposition.reason === 'offline') return 'offline';
-  const sharers = migrations
-    .flat()
-    .flatMap(({ cluster }) => (cluster.hosts.some(({ id }) => id === host.id) ? getClusterKey(cluster) : []));
-  // A cluster that moves in this request is not what keeps the host in the source.
-  const staying = disposition.usedBy.filter(
-    ({ type, name }) => type !== 'OB_CLUSTER' || !sharers.includes(name),
+
+  // A cluster that moves in this request is named as the reason only if nothing else keeps the host in the source.
+  const movingKeys = listFormClusters(form)
+    .filter((cluster) => cluster.hosts.some(({ id }) => id === host.id))
+    .map(getClusterKey);
+  const stayingServices = disposition.usedBy.filter(
+    ({ type, name }) => type !== 'OB_CLUSTER' || !movingKeys.includes(name),
   );
-  if (staying.length === 0) {
-    return `shared by ${formatNames(sharers)}; Moveout does not delete a shared host, even if all of its clusters move`;
+  if (stayingServices.length === 0) {
+    return `shared by ${formatNames(movingKeys)}; Moveout does not delete a shared host, even if all of its clusters move`;
   }
-  const services = staying.map(({ type, name, ocp }) => {
+
+  const services = stayingServices.map(({ type, name, ocp: ocpName }) => {
     const service = `${SERVICE_LABELS[type] ?? escapeText(type, 40)} ${formatCode(name)}`;
-    return ocp === source ? service : `${service} in OCP ${ocp}`;
+    return ocpName === form.ocp.name ? service : `${service} in OCP ${ocpName}`;
   });
   return `also runs ${joinItems(services)}`;
 }
@@ -112,47 +128,61 @@ const MAX_LISTED_HOSTS = 1_000;
 /** The most hosts that are named in a sentence. The rest are counted. */
 const MAX_NAMED_HOSTS = 100;
 
-/**
- * Renders up to ten hosts as checkboxes. More are shown as a select of hosts to retain (for a manual
- * takeover), as a list of names, or only as a count.
- */
+/** Renders the hosts that may be deleted. The more there are, the less the form shows of each. */
 function renderDeletableHosts(form: FormModel): KnownBlock[] {
   const hosts = listDeletableHosts(form);
   if (hosts.length === 0) return [];
-  const retained = hosts.filter((host) => isHostRetained(form, host)).map(({ address }) => address);
+
   const source = form.ocp.name;
-  const count = hosts.length - retained.length;
-  const countText = `${formatCount(count, 'host')} will be deleted from OCP ${source}'s inventory. ${selectPlural(count, 'The server keeps running.', 'The servers keep running.')}`;
+  const retainedAddresses = hosts.filter((host) => isHostRetained(form, host)).map(({ address }) => address);
+  const deletedCount = hosts.length - retainedAddresses.length;
+  const reassurance = selectPlural(deletedCount, 'The server keeps running.', 'The servers keep running.');
+  const countText = `${formatCount(deletedCount, 'host')} will be deleted from OCP ${source}'s inventory. ${reassurance}`;
+
+  // With a target OCP, every online host must be deleted anyway, so a form with several clusters only counts them.
   const isManualTakeover = form.takeoverRequirements === undefined;
   if ((!isManualTakeover && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS) {
     return [buildSection(countText)];
   }
+
   if (hosts.length <= SLACK_LIMITS.checkboxOptions) {
-    // Slack keeps the selection while the action ID is unchanged, which would leave an added host unchecked.
-    const checkboxes = buildCheckboxes(
-      `${HOSTS_BLOCK_ID} ${hosts.length}`,
-      hosts.map(toHostOption),
-      (address) => !retained.includes(address),
-    );
-    const hint = formatCheckboxHint(form, hosts);
-    // Slack requires at least one checked box unless the input is optional.
-    const optional = isManualTakeover || hosts.every(isOffline);
-    return [
-      buildInput(
-        { id: HOSTS_BLOCK_ID, label: `Delete hosts from OCP ${source}`, hint, optional },
-        checkboxes,
-      ),
-    ];
+    return [renderHostCheckboxes(form, hosts, retainedAddresses)];
   }
+
+  // There are too many for checkboxes. Without a target, the user selects the exceptions: the hosts to keep.
   if (isManualTakeover) {
     const field = { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${source}`, optional: true };
-    const select = buildMultiSelect('retained-hosts', hosts.map(toHostOption), retained);
+    const select = buildMultiSelect('retained-hosts', hosts.map(toHostOption), retainedAddresses);
     return [buildSection(countText), buildInput(field, select)];
   }
+
+  // With a target, the hosts are only named.
   const names = hosts
-    .filter(({ address }) => !retained.includes(address))
+    .filter(({ address }) => !retainedAddresses.includes(address))
     .map((host) => formatHostName(host, hosts));
   return buildSections([countText, formatNames(names, MAX_NAMED_HOSTS)], { maxBlocks: 4 });
+}
+
+/** Renders a checkbox for each host. A checked host is deleted. */
+function renderHostCheckboxes(
+  form: FormModel,
+  hosts: readonly Host[],
+  retainedAddresses: readonly string[],
+): KnownBlock {
+  // Slack keeps the selection while the action ID is unchanged, which would leave an added host unchecked.
+  const actionId = `${HOSTS_BLOCK_ID} ${hosts.length}`;
+  const isChecked = (address: string) => !retainedAddresses.includes(address);
+  const checkboxes = buildCheckboxes(actionId, hosts.map(toHostOption), isChecked);
+
+  // Slack requires at least one checked box unless the input is optional.
+  const canRetainAll = form.takeoverRequirements === undefined || hosts.every(isOffline);
+  const field = {
+    id: HOSTS_BLOCK_ID,
+    label: `Delete hosts from OCP ${form.ocp.name}`,
+    hint: formatCheckboxHint(form, hosts),
+    optional: canRetainAll,
+  };
+  return buildInput(field, checkboxes);
 }
 
 /** Says what a checked box does, and which boxes {@link validateHosts} requires. */
@@ -185,9 +215,10 @@ export function parseHosts(state: ViewState, form: FormModel): FormValues {
 function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
   const addresses = listDeletableHosts(form).map(({ address }) => address);
   const selected = getSelectedValues(state, HOSTS_BLOCK_ID);
-  return addresses.length > SLACK_LIMITS.checkboxOptions
-    ? addresses.filter((address) => selected.includes(address))
-    : addresses.filter((address) => !selected.includes(address));
+
+  const hasCheckboxes = addresses.length <= SLACK_LIMITS.checkboxOptions;
+  if (hasCheckboxes) return addresses.filter((address) => !selected.includes(address));
+  return addresses.filter((address) => selected.includes(address));
 }
 
 /**
@@ -198,10 +229,12 @@ function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
 export function validateHosts(state: ViewState, form: FormModel): string | undefined {
   const { takeoverRequirements, ocp } = form;
   if (takeoverRequirements === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;
+
   const retained = parseRetainedHosts(state, form);
   const retainsOnlineHost = listDeletableHosts(form).some(
     (host) => retained.includes(host.address) && !isOffline(host),
   );
-  const message = `Select every host that is online. OCP ${takeoverRequirements.ocp} can take the cluster over only after its hosts are deleted from OCP ${ocp.name}'s inventory.`;
-  return retainsOnlineHost ? message : undefined;
+  if (!retainsOnlineHost) return undefined;
+
+  return `Select every host that is online. OCP ${takeoverRequirements.ocp} can take the cluster over only after its hosts are deleted from OCP ${ocp.name}'s inventory.`;
 }

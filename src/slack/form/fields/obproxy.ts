@@ -55,12 +55,15 @@ export function listAddableClusters(form: FormModel): string[] {
   return listOtherClusters(form, MAX_CLUSTERS_WITH_OWN_PASSWORDS - listPromptedClusters(passwords).length);
 }
 
+/** Lists the keys of up to `maxCount` eligible clusters that are not selected, but use an OBProxy that moves first. */
 function listOtherClusters(form: FormModel, maxCount = MAX_CLUSTERS_PER_REQUEST): string[] {
   const servedKeys = listProxiesMovingFirst(listFormProxies(form)).flatMap(({ serves }) => serves);
+
   // Skipped clusters stay in the selection, so they count toward its limit.
   const selectedKeys = [...listFormClusters(form), ...form.excluded].map(getClusterKey);
   const room = Math.min(maxCount, MAX_CLUSTERS_PER_REQUEST - selectedKeys.length);
 
+  // A primary and its standbys are added together or not at all.
   const addable: string[] = [];
   for (const migration of form.proxyNeighbors?.eligible ?? []) {
     const newKeys = migration.filter((key) => !selectedKeys.includes(key));
@@ -79,6 +82,7 @@ function renderClusterOffer(form: FormModel): KnownBlock[] {
   return [{ ...buildSection(text), accessory: button }];
 }
 
+/** Warns if the limit on separate password inputs keeps the form from offering all of an OBProxy's clusters. */
 function renderPasswordLimit(form: FormModel): KnownBlock[] {
   if (listAddableClusters(form).length >= listOtherClusters(form).length) return [];
 
@@ -86,18 +90,21 @@ function renderPasswordLimit(form: FormModel): KnownBlock[] {
   return [buildWarning('proxy-password-limit', text)];
 }
 
+/** Warns if the schedule is awkward for an OBProxy that moves first, which a user must move out in the console. */
 function renderScheduleWarnings(form: FormModel): KnownBlock[] {
   const preview = toRequestPreview(form);
   const names = listProxiesMovingFirst(preview.spec.proxies).map(({ name }) => name);
   const proxies = `${selectPlural(names.length, 'OBProxy', 'OBProxies')} ${formatNames(names)}`;
-  const nightCount = preview.status.estimate?.nights.length ?? 0;
   const blocks: KnownBlock[] = [];
 
+  // Unless Moveout asks for the move-out right after the approval, the users may have left by then.
   if (form.values.start.kind !== 'on-approval' || isMoveOutRequestedLater(preview)) {
     const text = `Someone must be present to move ${proxies} out in the console. Moveout asks for that when the clusters are due, which can be long after the approval.`;
     blocks.push(buildWarning('proxy-presence', text));
   }
 
+  // The OBProxy is taken over only after its clusters, so it stays in no OCP between their nights.
+  const nightCount = preview.status.estimate?.nights.length ?? 0;
   if (nightCount > 1) {
     const text = `This request may take ${nightCount} nights, so ${proxies} may be in no OCP during the day. An OBProxy must not restart until it is taken over.`;
     blocks.push(buildWarning('proxy-nights', text));
@@ -110,6 +117,7 @@ function isMoveOutRequestedLater({ spec, status, now }: RequestView): boolean {
   const startsAt = status.estimate?.nights[0]?.startsAt;
   if (startsAt !== undefined && new Date(startsAt) > now) return true;
 
+  // An OBProxy outside the first migration's group moves out only after earlier migrations have run.
   const keys = spec.migrations.map((migration) => migration.map(getClusterKey));
   const firstGroup = findProxyGroup(keys, spec.proxies, 0);
   return firstGroup.proxies.length < listProxiesMovingFirst(spec.proxies).length;

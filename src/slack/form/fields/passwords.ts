@@ -21,7 +21,10 @@ const NO_PROXY_BLOCK_ID = 'no-proxy';
 /** The text of the checkbox that gives each cluster its own password inputs. */
 export const OWN_PASSWORDS_OPTION = 'The clusters have different passwords';
 
-/** Returns the block ID of a password input. A shared one keeps its ID, and so its text, when clusters leave it. */
+/**
+ * Returns the block ID of a password input. The ID of a shared input names no cluster, so that Slack keeps what was
+ * typed when a cluster is excluded from the form.
+ */
 export function getPasswordBlockId({ account, clusters, isIndividual }: PasswordPrompt): string {
   return `${account} ${isIndividual ? clusters.join() : 'shared'}`;
 }
@@ -30,6 +33,7 @@ export function getPasswordBlockId({ account, clusters, isIndividual }: Password
 export function renderPasswordInputs(prompts: TakeoverPrompts, place: 'form' | 'recovery'): KnownBlock[] {
   return prompts.passwords.map((prompt) => {
     const { account, clusters, isRequired } = prompt;
+    // The label names the clusters only if the input does not apply to all of them.
     const clusterSuffix = clusters.length === prompts.clusters.length ? '' : ` for ${joinItems(clusters)}`;
     const isCorrection = place === 'recovery' && !isRequired;
 
@@ -79,6 +83,7 @@ export const PASSWORDS_FIELD: FormField = {
   parse: (state) => ({ hasOwnPasswords: getSelectedValues(state, OWN_PASSWORDS_BLOCK_ID).length > 0 }),
 };
 
+/** Renders the checkbox that gives each cluster its own inputs, or advice if the modal has no room for that many. */
 function renderOwnPasswordsChoice({ values }: FormModel, { passwords }: TakeoverPrompts): KnownBlock[] {
   const clusterCount = listPromptedClusters(passwords).length;
   if (clusterCount < 2) return [];

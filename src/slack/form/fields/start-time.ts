@@ -1,3 +1,4 @@
+import type { DateTimepicker, KnownBlock, PlainTextOption } from '@slack/types';
 import type { StartPolicy } from '../../../domain/events/events.ts';
 import { getStartTime, mayMissOffPeak } from '../../../domain/schedule/start-time.ts';
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
@@ -22,34 +23,7 @@ export function getDefaultStart({ calendar }: FormModel['schedulePolicy']): Star
 /** The field that selects when a request starts: on approval, in off-peak hours, or at a given time. */
 export const START_TIME_FIELD: FormField = {
   id: START_BLOCK_ID,
-  render: ({ schedulePolicy, now, timezone, values: { start } }) => {
-    const { offPeak } = schedulePolicy.calendar;
-    const nextOffPeak = getStartTime(
-      { start: { kind: 'off-peak' }, calendar: schedulePolicy.calendar, approvedAt: now },
-      now,
-      now,
-    );
-    const formatFrom = (time: Date) => (time > now ? formatTime(time, { now, timezone }) : 'now');
-    const fromText = nextOffPeak === 'never' ? '' : `, from ${formatFrom(nextOffPeak)}`;
-    const options = [
-      buildOption('As soon as approved', 'on-approval'),
-      ...(offPeak === undefined ? [] : [buildOption(`During off-peak hours${fromText}`, 'off-peak')]),
-      buildOption('At a specific time', 'at'),
-    ];
-    const startAtMs = start.kind === 'at' && start.at !== undefined ? Date.parse(start.at) : undefined;
-    const initial = startAtMs === undefined ? {} : { initial_date_time: Math.floor(startAtMs / 1_000) };
-    const picker = { type: 'datetimepicker' as const, action_id: START_AT_BLOCK_ID, ...initial };
-    return [
-      {
-        ...buildSelect({ id: START_BLOCK_ID, label: 'Start' }, options, start.kind),
-        dispatch_action: true,
-      },
-      ...(start.kind === 'at' ? [buildInput({ id: START_AT_BLOCK_ID, label: 'Date and time' }, picker)] : []),
-      ...(mayMissOffPeak(start, offPeak)
-        ? [buildContextBlock(`${SEVERITY_ICONS.warning} ${OFF_PEAK_WARNING}`)]
-        : []),
-    ];
-  },
+  render: renderStart,
   parse: parseStart,
 };
 
@@ -57,24 +31,70 @@ export const START_TIME_FIELD: FormField = {
 export const START_AT_FIELD: FormField = {
   id: START_AT_BLOCK_ID,
   render: () => [],
-  validate: (_, { schedulePolicy, now, values: { start } }) => {
-    if (start.kind !== 'at') return undefined;
-    if (!isStartComplete(start)) return 'Choose a date and time.';
-    const requestedTime = new Date(start.at);
-    if (requestedTime < now) return 'Choose a time in the future.';
-    const startTime = getStartTime(
-      { start, calendar: schedulePolicy.calendar, approvedAt: now },
-      requestedTime,
-      requestedTime,
-    );
-    return startTime === 'never' || startTime > requestedTime ? START_NOT_ALLOWED_MESSAGE : undefined;
-  },
+  validate: (_, form) => validateStartTime(form),
 };
+
+function renderStart(form: FormModel): KnownBlock[] {
+  const { start } = form.values;
+
+  // `dispatch_action` makes the form re-render at once, so that the picker appears for a specific time.
+  const select = buildSelect({ id: START_BLOCK_ID, label: 'Start' }, listStartOptions(form), start.kind);
+  const blocks: KnownBlock[] = [{ ...select, dispatch_action: true }];
+
+  if (start.kind === 'at') {
+    const picker: DateTimepicker = { type: 'datetimepicker', action_id: START_AT_BLOCK_ID };
+    if (start.at !== undefined) picker.initial_date_time = Math.floor(Date.parse(start.at) / 1_000);
+    blocks.push(buildInput({ id: START_AT_BLOCK_ID, label: 'Date and time' }, picker));
+  }
+
+  if (mayMissOffPeak(start, form.schedulePolicy.calendar.offPeak)) {
+    blocks.push(buildContextBlock(`${SEVERITY_ICONS.warning} ${OFF_PEAK_WARNING}`));
+  }
+  return blocks;
+}
+
+function listStartOptions(form: FormModel): PlainTextOption[] {
+  const options = [buildOption('As soon as approved', 'on-approval')];
+  if (form.schedulePolicy.calendar.offPeak !== undefined) {
+    options.push(buildOption(formatOffPeakLabel(form), 'off-peak'));
+  }
+  options.push(buildOption('At a specific time', 'at'));
+  return options;
+}
+
+/** Labels the off-peak option with the time at which the request would start if it were approved now. */
+function formatOffPeakLabel({ schedulePolicy: { calendar }, now, timezone }: FormModel): string {
+  const startTime = getStartTime({ start: { kind: 'off-peak' }, calendar, approvedAt: now }, now, now);
+  if (startTime === 'never') return 'During off-peak hours';
+
+  const from = startTime > now ? formatTime(startTime, { now, timezone }) : 'now';
+  return `During off-peak hours, from ${from}`;
+}
+
+/** Returns an error message if the user has asked for a specific time at which no migration can start. */
+function validateStartTime({
+  schedulePolicy: { calendar },
+  now,
+  values: { start },
+}: FormModel): string | undefined {
+  if (start.kind !== 'at') return undefined;
+  if (!isStartComplete(start)) return 'Choose a date and time.';
+
+  const requestedTime = new Date(start.at);
+  if (requestedTime < now) return 'Choose a time in the future.';
+
+  // This asks what the schedule would say at the requested time, if the request were approved now.
+  const startTime = getStartTime({ start, calendar, approvedAt: now }, requestedTime, requestedTime);
+  const wouldStartOnTime = startTime !== 'never' && startTime <= requestedTime;
+  return wouldStartOnTime ? undefined : START_NOT_ALLOWED_MESSAGE;
+}
 
 function parseStart(state: ViewState): { readonly start?: StartChoice } {
   const kind = getSelectedValue(state, START_BLOCK_ID);
   if (kind === 'on-approval' || kind === 'off-peak') return { start: { kind } };
   if (kind !== 'at') return {};
-  const seconds = getElementState(state, START_AT_BLOCK_ID)?.selected_date_time;
-  return { start: seconds ? { kind, at: new Date(seconds * 1_000).toISOString() } : { kind } };
+
+  const unixSeconds = getElementState(state, START_AT_BLOCK_ID)?.selected_date_time;
+  if (!unixSeconds) return { start: { kind } };
+  return { start: { kind, at: new Date(unixSeconds * 1_000).toISOString() } };
 }

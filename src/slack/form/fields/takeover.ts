@@ -2,7 +2,7 @@
  * The inputs that a takeover needs: passwords, SSH credential and host type.
  * They appear in the request form and in the confirmation modals of recovery actions.
  */
-import type { KnownBlock } from '@slack/types';
+import type { KnownBlock, PlainTextOption } from '@slack/types';
 import { mergeSecrets, type RequestSecrets } from '../../../domain/request/secrets.ts';
 import type { NamedResource, TakeoverPrompts } from '../../../domain/request/takeover-prompts.ts';
 import { getTextValue, type ViewState } from '../../modals/view-state.ts';
@@ -39,58 +39,60 @@ function getHostActionId(blockId: string, { ocp }: TakeoverPrompts): string {
   return `${blockId} ${ocp}`;
 }
 
-/**
- * Renders the SSH credential as a select, or as an ID input if the OCP lists none, plus any host type choice.
- */
+/** Renders the SSH credential and the host type with which the OCP adds hosts, if it has any to add. */
 function renderCredentialFields(prompts: TakeoverPrompts): KnownBlock[] {
-  const { ocp, newHosts, hostOptions, chosenHostSettings } = prompts;
-  if (newHosts.length === 0) return [];
+  if (prompts.newHosts.length === 0) return [];
+  const blocks = [renderCredentialInput(prompts)];
 
-  const { credentials, types } = hostOptions;
-  const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
-  const hint = `OCP ${ocp} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
-  const initialId = chosenHostSettings?.credentialId;
-  const toOptions = (resources: readonly NamedResource[]) =>
-    resources
-      .slice(0, SLACK_LIMITS.selectOptions)
-      .map((resource) => buildOption(resource.name, String(resource.id)));
-  const toField = (id: string) => ({ id, actionId: getHostActionId(id, prompts) });
-  return [
-    credentials?.length
-      ? buildSelect({ ...toField(CREDENTIAL_BLOCK_ID), label }, toOptions(credentials), initialId)
-      : buildTextInput({
-          ...toField(CREDENTIAL_BLOCK_ID),
-          label,
-          hint,
-          initialValue: initialId?.toString(),
-        }),
-    ...(types.length > 1
-      ? [
-          buildSelect(
-            { ...toField(HOST_TYPE_BLOCK_ID), label: 'Host type' },
-            toOptions(types),
-            chosenHostSettings?.hostTypeId,
-          ),
-        ]
-      : []),
-  ];
+  // If the OCP has only one host type, that is used without asking.
+  const { types } = prompts.hostOptions;
+  if (types.length > 1) {
+    const actionId = getHostActionId(HOST_TYPE_BLOCK_ID, prompts);
+    const field = { id: HOST_TYPE_BLOCK_ID, actionId, label: 'Host type' };
+    blocks.push(buildSelect(field, toResourceOptions(types), prompts.chosenHostSettings?.hostTypeId));
+  }
+  return blocks;
+}
+
+/** Renders the SSH credential as a select, or as an input for its ID if the OCP lists none. */
+function renderCredentialInput(prompts: TakeoverPrompts): KnownBlock {
+  const { ocp: ocpName, newHosts, hostOptions, chosenHostSettings } = prompts;
+  const { credentials = [] } = hostOptions;
+  const earlierId = chosenHostSettings?.credentialId;
+  const field = {
+    id: CREDENTIAL_BLOCK_ID,
+    actionId: getHostActionId(CREDENTIAL_BLOCK_ID, prompts),
+    label: `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocpName}`,
+  };
+  if (credentials.length > 0) return buildSelect(field, toResourceOptions(credentials), earlierId);
+
+  const hint = `OCP ${ocpName} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
+  return buildTextInput({ ...field, hint, initialValue: earlierId?.toString() });
+}
+
+function toResourceOptions(resources: readonly NamedResource[]): PlainTextOption[] {
+  return resources.slice(0, SLACK_LIMITS.selectOptions).map(({ id, name }) => buildOption(name, String(id)));
 }
 
 /** Parses the SSH credential and host type. Each is `undefined` unless it is valid for this OCP. */
 function parseHostSettings(prompts: TakeoverPrompts, state: ViewState) {
-  const { credentials, types } = prompts.hostOptions;
+  const { credentials = [], types } = prompts.hostOptions;
   const getInput = (blockId: string) => state[blockId]?.[getHostActionId(blockId, prompts)];
   const findSelectedId = (blockId: string, offered: readonly NamedResource[]) =>
     offered.find(({ id }) => String(id) === getInput(blockId)?.selected_option?.value)?.id;
+
+  // The credential is selected from the OCP's list. Only if the OCP lists none is its ID typed.
   const typedId = Number(getInput(CREDENTIAL_BLOCK_ID)?.value);
   const validTypedId = Number.isSafeInteger(typedId) && typedId > 0 ? typedId : undefined;
-  return {
-    credentialId: credentials?.length ? findSelectedId(CREDENTIAL_BLOCK_ID, credentials) : validTypedId,
-    hostTypeId: types.length > 1 ? findSelectedId(HOST_TYPE_BLOCK_ID, types) : types[0]?.id,
-  };
+  const credentialId =
+    credentials.length > 0 ? findSelectedId(CREDENTIAL_BLOCK_ID, credentials) : validTypedId;
+
+  // The host type has an input only if there is a choice.
+  const hostTypeId = types.length > 1 ? findSelectedId(HOST_TYPE_BLOCK_ID, types) : types[0]?.id;
+  return { credentialId, hostTypeId };
 }
 
-/** Returns the errors of the takeover inputs by block ID, as far as they show without asking the OCP. */
+/** Returns an error by block ID for each takeover input that is missing. Only the OCP can tell whether one is wrong. */
 export function validateTakeoverInputs(
   prompts: TakeoverPrompts | undefined,
   state: ViewState,
@@ -98,12 +100,14 @@ export function validateTakeoverInputs(
   if (prompts === undefined) return {};
   const { ocp, passwords, newHosts, hostOptions } = prompts;
   const errors: Record<string, string> = {};
+
   // The user may have submitted before Slack showed that an input has become required.
   for (const blockId of passwords.filter(({ isRequired }) => isRequired).map(getPasswordBlockId)) {
     if (getTextValue(state, blockId) === '') errors[blockId] = 'Enter the password.';
   }
-  if (newHosts.length === 0) return errors;
 
+  // An SSH credential and a host type are needed only to add hosts.
+  if (newHosts.length === 0) return errors;
   const { credentialId, hostTypeId } = parseHostSettings(prompts, state);
   if (credentialId === undefined) {
     errors[CREDENTIAL_BLOCK_ID] = hostOptions.credentials?.length

@@ -25,13 +25,10 @@ export const TARGET_OCP_FIELD: FormField = {
       ...targetOcpNames.map((name) => buildOption(`OCP ${name}`, name)),
       buildOption('None (I will take it over myself)', MANUAL_TAKEOVER),
     ];
+    const select = buildSelect({ id: TARGET_OCP_BLOCK_ID, label: 'Target OCP' }, options, values.target);
+
     // `dispatch_action` makes the form re-render at once, with the fields that the target needs.
-    return [
-      {
-        ...buildSelect({ id: TARGET_OCP_BLOCK_ID, label: 'Target OCP' }, options, values.target),
-        dispatch_action: true,
-      },
-    ];
+    return [{ ...select, dispatch_action: true }];
   },
   parse: (state) => ({ target: getSelectedValue(state, TARGET_OCP_BLOCK_ID) }),
   validate: (_, { targetOcpNames, values }) =>

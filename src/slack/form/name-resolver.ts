@@ -1,0 +1,175 @@
+/** Resolves the cluster names that a user has typed, and explains those that match no cluster. */
+
+import { uniq } from 'es-toolkit';
+import {
+  type ClusterSummary,
+  findSimilarClusters,
+  getClusterKey,
+  listManagedClusters,
+  matchesClusterName,
+  type OcpListing,
+} from '../../domain/cluster/cluster.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/inventory/selection.ts';
+import { findClusterByName } from '../../domain/preflight/cluster-plan.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import type { ListenerContext } from '../context.ts';
+import { loadListedRequest } from '../listed-requests.ts';
+import type { RenderedModal } from '../modals/modal-sessions.ts';
+import { formatUnreadableOcps } from '../text/failures.ts';
+import { formatCode } from '../text/mrkdwn.ts';
+import { formatTypoHint, listSimilarCommands } from '../text/usage.ts';
+import { renderClusterPicker } from './cluster-picker.ts';
+import type { ClusterSelection } from './model.ts';
+import { formatExistingRequest } from './notices.ts';
+import { renderRetryableNotice, renderSuggestionButtons } from './view.ts';
+
+const MAX_SUGGESTION_BUTTONS = 5;
+const PICKER_QUESTION = 'Which clusters do you want to move out?';
+
+/** The clusters that typed names stand for, or else the picker or notice that the user sees instead of the form. */
+type NameResolution =
+  | { readonly kind: 'resolved'; readonly selection: ClusterSelection }
+  | { readonly kind: 'unresolved'; readonly modal: RenderedModal };
+
+/** What Moveout can say about a name that the caller could not resolve. `text` is mrkdwn. */
+export type NameExplanation =
+  | { readonly kind: 'known'; readonly text: string }
+  | { readonly kind: 'unknown'; readonly text: string; readonly suggestions: readonly ClusterSummary[] };
+
+/**
+ * Resolves the text after `/moveout` to clusters.
+ *
+ * @param query One name (`payments`), a list (`payments, orders`), or the empty string, which matches every cluster.
+ */
+export async function resolveClusterNames(slack: ListenerContext, query: string): Promise<NameResolution> {
+  const listings = await slack.engine.fetchListings();
+  const managed = listManagedClusters(listings);
+  const matches = managed.filter((cluster) => query === '' || matchesClusterName(query, cluster));
+
+  // The whole text names no cluster, so it may be a list of names.
+  const [match] = matches;
+  if (match === undefined) return resolveNameList(slack, query, listings);
+
+  if (matches.length === 1) {
+    return { kind: 'resolved', selection: { ocp: match.ocp, clusters: [getClusterKey(match)] } };
+  }
+
+  // The user must choose. Only the picker of all clusters offers "Select all", for which it needs the counts.
+  const eligibleCounts = query === '' ? await slack.engine.countEligibleClusters(listings) : undefined;
+  const intro = [PICKER_QUESTION, ...formatUnreadableOcps(listings)].join('\n');
+  return { kind: 'unresolved', modal: renderClusterPicker(matches, intro, eligibleCounts) };
+}
+
+/** Resolves names that are separated by spaces or commas. If one of them matches no cluster, it explains that one. */
+async function resolveNameList(
+  slack: ListenerContext,
+  query: string,
+  listings: readonly OcpListing[],
+): Promise<NameResolution> {
+  const managed = listManagedClusters(listings);
+  const names = query.split(/[\s,]+/).filter((name) => name !== '');
+  const matchesByName = names.map((name) => managed.filter((cluster) => matchesClusterName(name, cluster)));
+  const found = matchesByName.flat();
+
+  // A mistyped command, such as `stauts payments`, must not be taken for a list of clusters.
+  const isMistypedCommand = matchesByName[0]?.length === 0 && listSimilarCommands(query).length > 0;
+  if (found.length === 0 || isMistypedCommand) {
+    return { kind: 'unresolved', modal: await loadUnmatchedNameModal(slack, query, listings) };
+  }
+
+  const unmatchedName = names.find((_, index) => matchesByName[index]?.length === 0);
+  if (unmatchedName !== undefined) {
+    return { kind: 'unresolved', modal: await loadUnmatchedNameModal(slack, unmatchedName, listings, found) };
+  }
+
+  return selectNamedClusters(matchesByName);
+}
+
+/** Selects the clusters in the order in which they were typed, or shows a picker if they cannot form one request. */
+function selectNamedClusters(matchesByName: readonly (readonly ClusterSummary[])[]): NameResolution {
+  const clusters = uniq(matchesByName.flat());
+  const [ocpName, ...otherOcpNames] = uniq(clusters.map((cluster) => cluster.ocp));
+
+  const hasOneSource = ocpName !== undefined && otherOcpNames.length === 0;
+  const isAmbiguous = matchesByName.some((matches) => matches.length > 1);
+  if (!hasOneSource || isAmbiguous || clusters.length > MAX_CLUSTERS_PER_REQUEST) {
+    return { kind: 'unresolved', modal: renderClusterPicker(clusters, PICKER_QUESTION) };
+  }
+
+  const selection = { ocp: ocpName, clusters: clusters.map(getClusterKey), withStandbys: true };
+  return { kind: 'resolved', selection };
+}
+
+/**
+ * Explains a name that matches no cluster, and offers the clusters with similar names.
+ *
+ * @param found The clusters that the other names of a list have matched.
+ */
+async function loadUnmatchedNameModal(
+  slack: ListenerContext,
+  query: string,
+  listings: readonly OcpListing[],
+  found: readonly ClusterSummary[] = [],
+): Promise<RenderedModal> {
+  const explanation = await explainUnmatchedName(slack, query, listings);
+  if (explanation.kind === 'known') return renderRetryableNotice(explanation.text);
+  const { text, suggestions } = explanation;
+
+  // In `stauts payments`, the cluster is the argument of a mistyped command, so it must not be suggested.
+  const similarCommands = listSimilarCommands(query);
+  const isCommandWithArgument = similarCommands.length > 0 && query.includes(' ');
+  if (suggestions.length === 0 || isCommandWithArgument) {
+    return renderRetryableNotice(`${text}\n${formatTypoHint(similarCommands)}`);
+  }
+
+  // A button opens the form for one cluster only, so the rest of a list needs the picker.
+  const question = `${text}\nDid you mean one of these clusters?`;
+  if (suggestions.length <= MAX_SUGGESTION_BUTTONS && found.length === 0) {
+    return renderRetryableNotice(question, renderSuggestionButtons(suggestions));
+  }
+  return renderClusterPicker(uniq([...found, ...suggestions]), `${question} ${formatTypoHint([])}`);
+}
+
+/**
+ * Explains a name for which the form has found no cluster, or for which a command has found nothing to show.
+ *
+ * The name is `known` if a request or an OCP has such a cluster. Otherwise, clusters with similar names are suggested.
+ */
+export async function explainUnmatchedName(
+  slack: ListenerContext,
+  query: string,
+  listings: readonly OcpListing[],
+): Promise<NameExplanation> {
+  // A cluster that has moved out may be in no OCP's list, but its latest request says what became of it.
+  const openRequests = await slack.engine.loadOpenRequests();
+  const openRequest = openRequests.findLast(({ spec }) => findClusterByName(spec, query));
+  const request = openRequest ?? (await slack.engine.loadEndedRequests(1, query))[0];
+  if (request !== undefined) {
+    return { kind: 'known', text: await explainExistingRequest(slack, request, query) };
+  }
+
+  const listed = listManagedClusters(listings).find((cluster) => matchesClusterName(query, cluster));
+  if (listed !== undefined) {
+    return { kind: 'known', text: `There is no request for ${formatCode(getClusterKey(listed))}.` };
+  }
+
+  const suggestions = findSimilarClusters(listings, query);
+  return { kind: 'unknown', text: formatUnknownName(query, listings), suggestions };
+}
+
+function formatUnknownName(query: string, listings: readonly OcpListing[]): string {
+  // The cluster may be in an unreachable OCP, so "not found" is reported only if all OCPs responded.
+  const outages = formatUnreadableOcps(listings);
+  if (outages.length > 0) return outages.join('\n');
+
+  return query === '' ? 'No OCP manages any clusters.' : `There is no cluster named ${formatCode(query)}.`;
+}
+
+/** Describes a request, or what it did with the named cluster, in mrkdwn with a link to its card. */
+export async function explainExistingRequest(
+  slack: ListenerContext,
+  request: MigrationRequest,
+  query?: string,
+): Promise<string> {
+  return formatExistingRequest(await loadListedRequest(slack, request), query);
+}
