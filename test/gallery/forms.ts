@@ -8,13 +8,14 @@ import { OBPROXY_FIELD } from '../../src/slack/form/fields/obproxy.ts';
 import { PASSWORDS_FIELD } from '../../src/slack/form/fields/passwords.ts';
 import { renderRecoveryFields } from '../../src/slack/form/fields/takeover.ts';
 import { formatSubmissionError } from '../../src/slack/form/intro.ts';
-import { type FormModel, toRequestPreview } from '../../src/slack/form/model.ts';
+import type { FormModel } from '../../src/slack/form/model.ts';
 import {
   formatBlockedCluster,
   formatExistingRequest,
   formatLockedClusters,
 } from '../../src/slack/form/notices.ts';
 import { rejectPasswords } from '../../src/slack/form/password-check.ts';
+import { toRequestPreview } from '../../src/slack/form/request-spec.ts';
 import {
   renderForm,
   renderLoadingView,

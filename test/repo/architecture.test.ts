@@ -24,6 +24,7 @@ const FORM_VIEWS = [
   'slack/form/notices.ts',
   'slack/form/preselection.ts',
   'slack/form/input-errors.ts',
+  'slack/form/request-spec.ts',
   'slack/form/view.ts',
   'slack/form/cluster-picker.ts',
   'slack/form/fields',

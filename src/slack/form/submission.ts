@@ -15,15 +15,10 @@ import { APPROVERS_BLOCK_ID } from './fields/approvers.ts';
 import { PHRASE_BLOCK_ID, parseFormSecrets, validateFields } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
 import { formatSubmissionError } from './intro.ts';
-import {
-  excludeMigrations,
-  type FormModel,
-  getFormTakeoverPrompts,
-  toRequestPreview,
-  toRequestSpec,
-} from './model.ts';
+import { excludeMigrations, type FormModel, getFormTakeoverPrompts } from './model.ts';
 import { explainExistingRequest } from './name-resolver.ts';
 import { type CredentialCheck, checkCredentials, rejectPasswords } from './password-check.ts';
+import { toRequestPreview, toRequestSpec } from './request-spec.ts';
 import { renderForm, renderRetryableNotice } from './view.ts';
 
 /**

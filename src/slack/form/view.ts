@@ -16,13 +16,8 @@ import { escapeText } from '../text/mrkdwn.ts';
 import type { RequestView } from '../text/view-context.ts';
 import { listVisibleFields } from './fields/fields.ts';
 import { CHECK_AGAIN_LABEL, formatFormIntro, formatTargetError, SUBMIT_LABEL } from './intro.ts';
-import {
-  type ClusterSelection,
-  encodeSelection,
-  type FormModel,
-  listFormClusters,
-  toRequestPreview,
-} from './model.ts';
+import { type ClusterSelection, encodeSelection, type FormModel, listFormClusters } from './model.ts';
+import { toRequestPreview } from './request-spec.ts';
 
 /** The callback ID of the request form and of the notices that replace it. */
 export const FORM_CALLBACK_ID = 'form';

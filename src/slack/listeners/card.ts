@@ -9,7 +9,7 @@ import { reportError } from '../client/error-reporter.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import { createRequestView, type ListenerContext } from '../context.ts';
 import { openForm } from '../form/loader.ts';
-import { toFormValues } from '../form/model.ts';
+import { toFormValues } from '../form/request-spec.ts';
 import { type CardAction, type CardButtonValue, parseButtonValue, toCardActionId } from '../ids.ts';
 import {
   buildErrorAction,

@@ -19,8 +19,8 @@ import {
   getFormTakeoverPrompts,
   listFormClusters,
   listFormProxies,
-  toRequestPreview,
 } from '../model.ts';
+import { toRequestPreview } from '../request-spec.ts';
 
 /** The action ID of the button that adds the other clusters of the OBProxies that move first. */
 export const ADD_CLUSTERS_ACTION_ID = 'form.add-clusters';

@@ -1,7 +1,8 @@
 /** The text above the form's fields. The primary is `orders:1002`, and the name `ocp_meta` suggests a metadata cluster. */
 import { describe, expect, it } from 'vitest';
 import { formatFormIntro } from '../../../../src/slack/form/intro.ts';
-import { type FormModel, listFormClusters, toRequestPreview } from '../../../../src/slack/form/model.ts';
+import { type FormModel, listFormClusters } from '../../../../src/slack/form/model.ts';
+import { toRequestPreview } from '../../../../src/slack/form/request-spec.ts';
 import { buildClusterFacts } from '../../../support/domain/clusters.ts';
 import { buildForm } from '../../../support/views/forms.ts';
 

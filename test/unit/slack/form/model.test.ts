@@ -10,9 +10,8 @@ import {
   hasCanary,
   listBlockers,
   MANUAL_TAKEOVER,
-  toFormValues,
-  toRequestSpec,
 } from '../../../../src/slack/form/model.ts';
+import { toFormValues, toRequestSpec } from '../../../../src/slack/form/request-spec.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
 import { buildCalendar } from '../../../support/domain/calendars.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clusters.ts';

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { parseView } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../../../src/simulators/slack/errors.ts';
-import { type FormModel, toRequestPreview } from '../../../../src/slack/form/model.ts';
+import type { FormModel } from '../../../../src/slack/form/model.ts';
+import { toRequestPreview } from '../../../../src/slack/form/request-spec.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
 import { buildModal, buildSections } from '../../../../src/slack/text/blocks.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
