@@ -4,7 +4,7 @@ import { App, SocketModeReceiver } from '@slack/bolt';
 import { formatError } from '../lib/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
 import { createInvalidTokenError, formatSetupAdvice } from './client/setup-advice.ts';
-import { createSocketMonitor } from './client/socket-monitor.ts';
+import { createSocketMonitor, type SocketMonitor } from './client/socket-monitor.ts';
 import {
   createClientOptions,
   createProxyDispatcher,
