@@ -4,7 +4,7 @@ import type { Config } from '../config/config.ts';
 import type { StatusReport } from '../domain/status/report.ts';
 import type { EngineContext } from '../engine/context.ts';
 import { loadStatusReport, type StatusSources } from '../engine/status-reader.ts';
-import type { createMetrics } from '../observability/metrics.ts';
+import type { Metrics } from '../observability/metrics.ts';
 import type { HealthCheck } from '../observability/server.ts';
 import { CheckFailedError } from '../ports/errors.ts';
 import { isTokenError, wrapSlackError } from '../slack/client/errors.ts';
@@ -14,7 +14,7 @@ import type { SlackClients } from '../slack/client/web-client.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
 import type { StorageHandle } from '../storage/storage-handle.ts';
 
-type MetricsRecorder = Pick<ReturnType<typeof createMetrics>, 'timeCall'>;
+type MetricsRecorder = Pick<Metrics, 'timeCall'>;
 
 const NOOP_METRICS: MetricsRecorder = {
   timeCall: (_service, _call, send) => send(),

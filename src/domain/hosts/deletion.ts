@@ -43,7 +43,10 @@ export interface RemainingHost {
   readonly disposition: HostDisposition;
 }
 
-/** A fresh read of the hosts of clusters that have moved out. */
+/**
+ * The part of a `ClusterObservation` that is about hosts: a fresh read of those that the source still has after
+ * their clusters have moved out.
+ */
 export interface HostObservation {
   readonly remaining: readonly RemainingHost[];
   /** Whether a minute has passed since the last deletion request. */

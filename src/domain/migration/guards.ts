@@ -4,11 +4,16 @@ import { uniq } from 'es-toolkit';
 import type { ClusterLocation } from '../events/events.ts';
 import { isBlockingHost, needsDeletionRequest, type RemainingHost } from '../hosts/deletion.ts';
 import { retainHostsInUse } from './approved-hosts.ts';
-import { isOperationDone, isTakenOverByOther, type Observation, type ObservedTask } from './location.ts';
+import {
+  type ClusterObservation,
+  isOperationDone,
+  isTakenOverByOther,
+  type ObservedTask,
+} from './location.ts';
 import { isEveryClusterIn, listClustersForHostCheck, type MigrationState } from './migration.ts';
 
 /** A migration's state, together with what the OCPs currently report about it. */
-export interface TransitionInput extends Observation {
+export interface TransitionInput extends ClusterObservation {
   readonly migration: MigrationState;
 }
 

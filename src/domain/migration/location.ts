@@ -22,8 +22,11 @@ export interface ObservedTask {
   readonly isInferred?: true;
 }
 
-/** What the OCPs currently report about a migration's clusters. */
-export interface Observation {
+/**
+ * What the OCPs currently report about a migration's clusters: where they are, and what their task and hosts are
+ * doing. It comes from one snapshot, and is all that the state machine knows about the OCPs.
+ */
+export interface ClusterObservation {
   readonly locations: ClusterLocations;
   /** The task of the open operation or, if there is none, another task on one of the clusters. */
   readonly task?: ObservedTask | undefined;
@@ -49,7 +52,10 @@ export interface Observation {
 }
 
 /** Whether the cluster list shows an operation's result: listed after a takeover, gone after a move-out. */
-export function isOperationDone({ kind }: Operation, { isListed }: Pick<Observation, 'isListed'>): boolean {
+export function isOperationDone(
+  { kind }: Operation,
+  { isListed }: Pick<ClusterObservation, 'isListed'>,
+): boolean {
   return kind === 'takeover' ? isListed === true : isListed === false;
 }
 
@@ -59,7 +65,7 @@ export function isOperationDone({ kind }: Operation, { isListed }: Pick<Observat
  */
 export function canEndUnmigrated(
   migration: MigrationState,
-  { areAllInSource }: Pick<Observation, 'areAllInSource'>,
+  { areAllInSource }: Pick<ClusterObservation, 'areAllInSource'>,
 ): boolean {
   return isPending(migration) && areAllInSource === true;
 }
@@ -129,7 +135,7 @@ export function resolveLocation(
  */
 export function listSurprises(
   { knownLocations, operation, clusters }: MigrationState,
-  observation: Observation,
+  observation: ClusterObservation,
 ): string[] {
   const { locations, task } = observation;
   const surprises: string[] = [];

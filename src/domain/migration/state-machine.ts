@@ -56,7 +56,7 @@ import {
   needsTakeover,
   not,
 } from './guards.ts';
-import type { Observation } from './location.ts';
+import type { ClusterObservation } from './location.ts';
 import type { MigrationState, OperationState } from './migration.ts';
 
 /** One rule of the state machine. `condition` describes the guard in the documentation and the log. */
@@ -205,7 +205,7 @@ export const TRANSITIONS: readonly Transition[] = [
  */
 export function decideNextStep(
   migration: MigrationState,
-  observation: Observation,
+  observation: ClusterObservation,
   transitions = TRANSITIONS,
 ): NextStep & { readonly transition?: string } {
   if (migration.outcome !== undefined) return { kind: 'wait' };

@@ -4,7 +4,7 @@
  */
 
 import type { ClusterLocations } from '../events/events.ts';
-import type { Observation } from './location.ts';
+import type { ClusterObservation } from './location.ts';
 import type { Migration, MigrationState } from './migration.ts';
 import { isPending } from './migration.ts';
 
@@ -12,7 +12,10 @@ const MAX_IDLE_MS = 2 * 60_000;
 /** Lets a stall that is due at the same time come first, and gives Moveout time to continue after a restart or a stall. */
 const GRACE_MS = 15_000;
 
-/** What this process has seen of a migration. Times are ISO 8601. */
+/**
+ * What the watchdog needs to know about a migration. Unlike a {@link ClusterObservation}, which describes one moment,
+ * it tells what this process has seen over time. Times are ISO 8601.
+ */
 export interface WatchdogObservation {
   readonly locations?: ClusterLocations | undefined;
   /** Since when {@link isWatched} has held, or when the migration was last seen stalled. */
@@ -24,7 +27,7 @@ export interface WatchdogObservation {
 /** Whether OCP is working on one of a migration's clusters or hosts, or all of its clusters are managed. */
 export function isUnderControl(
   migration: MigrationState,
-  { task, hosts, locations, areAllInSource }: Observation,
+  { task, hosts, locations, areAllInSource }: ClusterObservation,
 ): boolean {
   const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
   const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;

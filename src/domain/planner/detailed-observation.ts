@@ -1,10 +1,13 @@
 import type { MigrationEvent } from '../events/events.ts';
-import type { Observation } from '../migration/location.ts';
+import type { ClusterObservation } from '../migration/location.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
 import type { MigrationMemory } from './memory.ts';
 
-/** An {@link Observation} with the details that the planner and a user's action need. */
-export interface DetailedObservation extends Observation {
+/**
+ * A {@link ClusterObservation} with the details that the planner and a user's action need, but the state machine
+ * does not.
+ */
+export interface DetailedObservation extends ClusterObservation {
   /** What each OCP that was asked says about each cluster. */
   readonly reports: readonly PresenceReport[];
   /** The names of the OCPs that did not confirm whether they manage the clusters; `undefined` if none was asked. */

@@ -4,7 +4,7 @@ import { uniq } from 'es-toolkit';
 import type { Task } from '../cluster/task.ts';
 import type { ClusterLocations, Operation } from '../events/events.ts';
 import { type Failure, getFailureDescription } from '../failure/failure.ts';
-import type { Observation, ObservedTask } from '../migration/location.ts';
+import type { ClusterObservation, ObservedTask } from '../migration/location.ts';
 import { inferTask, listSurprises } from '../migration/location.ts';
 import type { Migration, TaskOperation } from '../migration/migration.ts';
 import { hasEmptyList, isManaging } from '../observation/presence.ts';
@@ -152,7 +152,7 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
 /** Returns a timer for each surprise in an observation. One that the last observation had too keeps its timer. */
 function trackSurprises(
   { migration, memory, monotonicMs }: PlannerContext,
-  observation: Observation,
+  observation: ClusterObservation,
 ): Timer[] {
   return listSurprises(migration, observation).map((condition) => {
     const runningTimer = memory.surprises?.find((timer) => timer.condition === condition);

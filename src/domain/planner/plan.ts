@@ -3,7 +3,7 @@
 import type { BackupStrategy } from '../backup/backup-strategy.ts';
 import type { MigrationEvent } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
-import type { Observation } from '../migration/location.ts';
+import type { ClusterObservation } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
 import type { Query, Snapshot } from '../observation/snapshot.ts';
@@ -74,7 +74,7 @@ export interface Plan {
   /** The changes to its memory. From `planMigration`, they cover all of it. */
   readonly memory?: MigrationMemory;
   /** What the plan follows from. Only the log reads it. */
-  readonly basis?: Pick<Observation, 'task'> & {
+  readonly basis?: Pick<ClusterObservation, 'task'> & {
     readonly reports: readonly PresenceReport[];
     readonly transition?: string | undefined;
   };

@@ -4,7 +4,7 @@ import { formatHostName, isOffline } from '../cluster/cluster.ts';
 import type { Subtask, Task } from '../cluster/task.ts';
 import type { MigrationEvent, Operation } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
-import type { Observation } from '../migration/location.ts';
+import type { ClusterObservation } from '../migration/location.ts';
 import type { TaskOperation } from '../migration/migration.ts';
 import { attempt, deriveIfKnown, read } from '../observation/snapshot.ts';
 import { getClusterSpec } from '../request/request.ts';
@@ -16,7 +16,10 @@ import { readOperationTask } from './tasks.ts';
 import type { RecoveryCall, Write } from './write.ts';
 
 /** Builds the `stalled` event for a failed task. The failure is reported even if its details cannot be read. */
-export function describeFailedTask(context: PlannerContext, { locations }: Observation): MigrationEvent {
+export function describeFailedTask(
+  context: PlannerContext,
+  { locations }: ClusterObservation,
+): MigrationEvent {
   const { migration, snapshot, memory } = context;
   const { operation, history } = migration;
 

@@ -4,7 +4,10 @@ import type { Failure } from '../failure/failure.ts';
 import type { WatchdogObservation } from '../migration/watchdog.ts';
 import type { Calendar } from '../schedule/calendar.ts';
 
-/** What the OCPs last reported about one migration. Empty until it is observed after a restart. */
+/**
+ * What the status knows about one migration besides its events. Unlike a `ClusterObservation`, it is not read
+ * afresh, but taken from the planner's memory. After a restart, it is empty until the migration is observed again.
+ */
 export interface MigrationObservation extends WatchdogObservation {
   /** The name of the OCP outside the request that manages a cluster, by cluster key. */
   readonly thirdOcps?: Readonly<Record<string, string>> | undefined;
@@ -30,7 +33,7 @@ export interface MigrationObservation extends WatchdogObservation {
   readonly consoleTask?: (Task & { readonly ocp: string }) | undefined;
 }
 
-/** Everything that was observed about one request. */
+/** The {@link MigrationObservation} of each of a request's migrations, and what is known about the whole request. */
 export interface RequestObservations {
   /** By migration index. */
   readonly migrations?: readonly MigrationObservation[];

@@ -24,11 +24,11 @@ import {
 import { retainHostsInUse } from '../../../src/domain/migration/approved-hosts.ts';
 import type { NextStep } from '../../../src/domain/migration/effects.ts';
 import {
+  type ClusterObservation,
   canEndUnmigrated,
   findRelevantTask,
   inferTask,
   listSurprises,
-  type Observation,
   resolveLocation,
   shouldListCluster,
 } from '../../../src/domain/migration/location.ts';
@@ -380,7 +380,7 @@ function* generateConsoleActions(state: ModelState): Successors {
 /** An operation is complete only when the OCP's cluster list shows its result. */
 function checkConfirmation(
   { migration: { operation } }: ModelState,
-  observation: Observation,
+  observation: ClusterObservation,
   events: readonly MigrationEvent[],
 ): void {
   if (operation.kind === 'none' || events.every(({ type }) => type !== 'operation-confirmed')) return;
@@ -392,7 +392,7 @@ function checkConfirmation(
 /** Moveout waits only for deletions that it has requested, and a stalled migration resumes when the hosts are gone. */
 function checkHostWait(
   { migration }: ModelState,
-  observation: Observation,
+  observation: ClusterObservation,
   hosts: readonly RemainingHost[],
 ): void {
   const isWhereExpected = (cluster: string) => {
@@ -411,7 +411,7 @@ function checkHostWait(
 }
 
 /** Asks the table as if any delay had lasted, and records at once what the planner first reads details for. */
-function decide(migration: MigrationState, observation: Observation): NextStep {
+function decide(migration: MigrationState, observation: ClusterObservation): NextStep {
   const step = decideNextStep(
     migration,
     { ...observation, hasDelayLasted: true },
@@ -472,7 +472,7 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
   }
 }
 
-function observeHosts({ migration, hosts, unreachableOcp }: ModelState): Observation['hosts'] {
+function observeHosts({ migration, hosts, unreachableOcp }: ModelState): ClusterObservation['hosts'] {
   const clusters = listClustersForHostCheck(migration);
   if (clusters.length === 0) return undefined;
   return {
@@ -552,7 +552,7 @@ function dropExpiredCall(state: ModelState, events: readonly MigrationEvent[]): 
 }
 
 /** Observes the OCPs. An unexpected observation counts only once it has been made twice. */
-export function observeDebounced(state: ModelState): Observation & { readonly isUnconfirmed?: true } {
+export function observeDebounced(state: ModelState): ClusterObservation & { readonly isUnconfirmed?: true } {
   const observation = observeOnce(state);
   if (
     listSurprises(state.migration, observation).length === 0 ||
@@ -566,7 +566,7 @@ export function observeDebounced(state: ModelState): Observation & { readonly is
   return { locations, isUnconfirmed: true };
 }
 
-const toObservationKey = ({ locations, isListed, task }: Observation) =>
+const toObservationKey = ({ locations, isListed, task }: ClusterObservation) =>
   JSON.stringify([locations, isListed, task?.kind]);
 
 function advanceOneMinute(state: ModelState): ModelState {
@@ -575,7 +575,7 @@ function advanceOneMinute(state: ModelState): ModelState {
   return { ...next, confirmedObservation: previous === current ? current : undefined };
 }
 
-function observeOnce(state: ModelState): Observation {
+function observeOnce(state: ModelState): ClusterObservation {
   const { operation } = state.migration;
   const areAllInSource = state.migration.clusters.every((cluster) =>
     observeListing(state, { kind: 'move-out', cluster, ocp: 'source' }),

@@ -9,11 +9,11 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterLocation, OcpRole } from '../../../../src/domain/events/events.ts';
 import {
+  type ClusterObservation,
   canEndUnmigrated,
   findRelevantTask,
   inferTask,
   listSurprises,
-  type Observation,
   type ObservedTask,
   resolveLocation,
   shouldListCluster,
@@ -154,7 +154,7 @@ describe('the location of a cluster', () => {
 // A surprise is something that the recorded operations do not explain. It may come from a stale list, so it counts
 // only once it has lasted. `isListed` says whether the OCP of the open operation lists the cluster.
 describe('in an observation,', () => {
-  it.each<{ title: string; migration: Migration; observed: Observation; surprises: number }>([
+  it.each<{ title: string; migration: Migration; observed: ClusterObservation; surprises: number }>([
     {
       title: 'an unknown location is no surprise',
       migration: WAITING,

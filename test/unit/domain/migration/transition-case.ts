@@ -3,7 +3,7 @@
 import { expect } from 'vitest';
 import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
 import type { NextStep } from '../../../../src/domain/migration/effects.ts';
-import type { Observation } from '../../../../src/domain/migration/location.ts';
+import type { ClusterObservation } from '../../../../src/domain/migration/location.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import { decideNextStep } from '../../../../src/domain/migration/state-machine.ts';
 
@@ -12,7 +12,7 @@ export interface TransitionCase {
   /** The state that the events have recorded. */
   readonly migration: Migration;
   /** What the OCPs report. By default, the clusters are in their recorded locations, and there is no task. */
-  readonly observed?: Partial<Observation>;
+  readonly observed?: Partial<ClusterObservation>;
   readonly next: NextStep;
 }
 

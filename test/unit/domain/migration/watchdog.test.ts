@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { EMPTY_HISTORY, type MigrationHistory } from '../../../../src/domain/migration/history.ts';
-import type { Observation } from '../../../../src/domain/migration/location.ts';
+import type { ClusterObservation } from '../../../../src/domain/migration/location.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import {
   findIdleSince,
@@ -26,7 +26,12 @@ import { atMinute } from '../../../support/domain/requests.ts';
 
 // The location of the cluster is unknown unless a row says otherwise.
 describe('a migration', () => {
-  it.each<{ title: string; migration: Migration; observed: Partial<Observation>; isControlled: boolean }>([
+  it.each<{
+    title: string;
+    migration: Migration;
+    observed: Partial<ClusterObservation>;
+    isControlled: boolean;
+  }>([
     {
       title: 'is under control while a task is running',
       migration: UNMANAGED,
