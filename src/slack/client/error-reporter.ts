@@ -23,6 +23,7 @@ export function reportError(
 ): string {
   const error = wrapSlackError(thrown);
   errors.report(operation, error, fields);
+
   if (error instanceof OcpError || error instanceof PreconditionError) {
     return formatPlainFailure(error.failure);
   }

@@ -35,6 +35,7 @@ export function isResponseLost(error: unknown): boolean {
   return isTransportError && !CONNECT_ERROR_CODES.includes(getErrorCode(findRootCause(error)));
 }
 
+/** Slack's codes for a call that may succeed if it is repeated later. */
 const TRANSIENT_ERROR_CODES = [
   'internal_error',
   'fatal_error',

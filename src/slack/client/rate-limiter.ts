@@ -1,6 +1,6 @@
 /** Keeps within Slack's rate limits: about one post per second per channel, and 50 edits per minute. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { WebClient } from '@slack/web-api';
+import type { ChatUpdateResponse, WebClient } from '@slack/web-api';
 import { SlackError } from '../../ports/errors.ts';
 import type { MessageContent } from '../text/blocks.ts';
 import { getRetryAfterSeconds, isResponseLost } from './errors.ts';
@@ -10,15 +10,36 @@ const POSTS_PER_MINUTE = 55;
 const EDITS_PER_MINUTE = 45;
 
 /** Posts and edits messages at a rate that Slack accepts, urgent ones first. */
-export type MessageQueue = ReturnType<typeof createMessageQueue>;
+export interface MessageQueue {
+  /** Posts a message, as a reply if `threadTs` is given. Resolves to its `ts`. */
+  post(
+    channel: string,
+    render: () => MessageContent,
+    threadTs?: string,
+    isUrgent?: UrgencyCheck,
+  ): Promise<string>;
+  edit(target: EditTarget, render: () => MessageContent): Promise<ChatUpdateResponse>;
+  /** Rejects every waiting and later message with a {@link SlackError}. */
+  stop(): void;
+}
 
 /** Whether a message jumps the queue. It is checked for every slot, because a request may stall meanwhile. */
-type UrgencyCheck = () => boolean;
+export type UrgencyCheck = () => boolean;
 
-interface EditTarget {
+/** The message that an edit replaces. */
+export interface EditTarget {
   readonly channel: string;
   readonly ts: string;
   readonly isUrgent?: UrgencyCheck;
+}
+
+/** Queues a call to Slack, and resolves to its result. */
+type RateLimiter = <T>(call: () => Promise<T>, isUrgent?: UrgencyCheck) => Promise<T>;
+
+interface QueuedCall {
+  readonly isUrgent: UrgencyCheck;
+  /** Makes the call, and passes its result or error to whoever queued it. It never rejects. */
+  send(): Promise<void>;
 }
 
 /**
@@ -27,26 +48,35 @@ interface EditTarget {
  *
  * @param minuteMs The length of the rate limit window, which tests shorten.
  */
-export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
+export function createMessageQueue(client: WebClient, minuteMs = 60_000): MessageQueue {
   const controller = new AbortController();
   const { signal } = controller;
-  // All cards and threads are in one channel, so one limiter covers all posts.
+
+  // All cards and threads are in one channel, so one limiter covers all posts. A post whose response is lost
+  // delays the next one by a minute. An edit does not, because repeating it is harmless.
   const sendPost = createRateLimiter(minuteMs / POSTS_PER_MINUTE, signal, minuteMs);
   const sendEdit = createRateLimiter(minuteMs / EDITS_PER_MINUTE, signal);
+
+  async function postMessage(
+    channel: string,
+    render: () => MessageContent,
+    threadTs: string | undefined,
+  ): Promise<string> {
+    const destination = threadTs === undefined ? { channel } : { channel, thread_ts: threadTs };
+    const { ts } = await client.chat.postMessage({
+      ...destination,
+      ...render(),
+      unfurl_links: false,
+      unfurl_media: false,
+    });
+    if (ts === undefined) throw new SlackError('Slack returned no timestamp for the message.');
+    return ts;
+  }
+
   return {
-    post: (channel: string, render: () => MessageContent, threadTs?: string, isUrgent?: UrgencyCheck) =>
-      sendPost(async () => {
-        const destination = threadTs === undefined ? { channel } : { channel, thread_ts: threadTs };
-        const { ts } = await client.chat.postMessage({
-          ...destination,
-          ...render(),
-          unfurl_links: false,
-          unfurl_media: false,
-        });
-        if (ts === undefined) throw new SlackError('Slack returned no timestamp for the message.');
-        return ts;
-      }, isUrgent),
-    edit: ({ isUrgent, ...messageRef }: EditTarget, render: () => MessageContent) =>
+    post: (channel, render, threadTs, isUrgent) =>
+      sendPost(() => postMessage(channel, render, threadTs), isUrgent),
+    edit: ({ isUrgent, ...messageRef }, render) =>
       sendEdit(() => client.chat.update({ ...messageRef, ...render() }), isUrgent),
     stop: () => controller.abort(),
   };
@@ -56,41 +86,56 @@ export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
  * Runs calls one at a time, at least `intervalMs` apart, and retries those that Slack rate-limits.
  *
  * p-queue is not used because its interval limit breaks when the system clock changes.
+ *
+ * @param lostResponseDelayMs The wait after a call whose outcome is unknown.
  */
-function createRateLimiter(intervalMs: number, signal: AbortSignal, lostResponseDelayMs = intervalMs) {
-  const pending: { readonly isUrgent: UrgencyCheck; send(): Promise<void> }[] = [];
+function createRateLimiter(
+  intervalMs: number,
+  signal: AbortSignal,
+  lostResponseDelayMs = intervalMs,
+): RateLimiter {
+  const pending: QueuedCall[] = [];
   let queueTail: Promise<unknown> = Promise.resolve();
-  let nextSlotAt = 0;
-  const waitForSlot = () =>
-    sleep(Math.max(0, nextSlotAt - performance.now()), undefined, { signal, ref: false }).catch(
-      (cause: unknown) => {
-        throw new SlackError('Moveout is shutting down.', { cause });
-      },
-    );
+  let nextSlotMonotonicMs = 0;
+
+  function waitForSlot(): Promise<void> {
+    const delayMs = Math.max(0, nextSlotMonotonicMs - performance.now());
+    return sleep(delayMs, undefined, { signal, ref: false }).catch((cause: unknown) => {
+      throw new SlackError('Moveout is shutting down.', { cause });
+    });
+  }
 
   async function sendWithRetry<T>(call: () => Promise<T>): Promise<T> {
     await waitForSlot();
-    nextSlotAt = performance.now() + intervalMs;
+    nextSlotMonotonicMs = performance.now() + intervalMs;
+
     try {
       return await call();
     } catch (error) {
       // Slack has probably posted the message, and the caller will retry. Waiting limits the duplicates.
-      if (isResponseLost(error)) nextSlotAt = performance.now() + lostResponseDelayMs;
+      if (isResponseLost(error)) nextSlotMonotonicMs = performance.now() + lostResponseDelayMs;
+
+      // Only a rate limit is retried here, after as long as Slack asks and before any other call.
       const seconds = getRetryAfterSeconds(error);
       if (seconds === undefined) throw error;
-      nextSlotAt = performance.now() + seconds * 1_000;
+      nextSlotMonotonicMs = performance.now() + seconds * 1_000;
       return sendWithRetry(call);
     }
   }
+
+  /** Waits for a slot, and only then chooses its call: the oldest urgent one, or else the oldest. */
   async function sendNext(): Promise<void> {
-    // If the queue has stopped, `send` rejects with that error.
+    // If the queue has stopped, `send` waits again and passes that error to its caller.
     await waitForSlot().catch(() => undefined);
+
     const urgentIndex = pending.findIndex(({ isUrgent }) => isUrgent());
-    const [next] = pending.splice(Math.max(0, urgentIndex), 1);
+    const [next] = pending.splice(urgentIndex === -1 ? 0 : urgentIndex, 1);
     await next?.send();
   }
-  return <T>(call: () => Promise<T>, isUrgent: UrgencyCheck = () => false) =>
-    new Promise<T>((resolve, reject) => {
+
+  // Each call adds one turn to the chain of promises. An urgent call may take an earlier turn than its own.
+  return (call, isUrgent = () => false) =>
+    new Promise((resolve, reject) => {
       pending.push({ isUrgent, send: () => sendWithRetry(call).then(resolve, reject) });
       queueTail = queueTail.then(sendNext);
     });

@@ -7,6 +7,7 @@ import { getPlatformErrorCode, isTokenError } from './errors.ts';
 /** The setting that holds one of the two Slack tokens. */
 export type TokenSetting = 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN';
 
+/** The page of the app's settings that shows each token. */
 const TOKEN_PAGES = { SLACK_BOT_TOKEN: 'OAuth & Permissions', SLACK_APP_TOKEN: 'Basic Information' };
 
 /** Creates the error for a token that Slack rejects, naming the setting and the fix. */
@@ -43,16 +44,20 @@ export function isChannelHidden(error: unknown): boolean {
  */
 export function formatSetupAdvice(error: unknown, setting: TokenSetting): string | undefined {
   if (isTokenError(error)) return formatTokenAdvice(setting, error);
+
   if (error instanceof WebAPIRequestError) return formatNetworkAdvice(findRootCause(error));
   if (error instanceof WebAPIHTTPError && error.statusCode < 500) {
     return `Something other than Slack's API responded, with HTTP ${error.statusCode}. Check HTTPS_PROXY and SLACK_API_URL, and that the firewall allows slack.com.`;
   }
+
+  // What remains are the calls that Slack itself has rejected, because of the plan or a missing scope.
   if (!(error instanceof WebAPIPlatformError)) return undefined;
   const code = error.data.error;
   if (code === 'plan_upgrade_required') {
     return 'User groups need a paid Slack plan. List user IDs in MOVEOUT_APPROVERS and MOVEOUT_REQUESTERS instead.';
   }
   if (code !== 'missing_scope') return undefined;
+
   const scope = 'needed' in error.data ? `the scope ${error.data.needed}` : 'a scope';
   return setting === 'SLACK_APP_TOKEN'
     ? `SLACK_APP_TOKEN lacks the scope connections:write. Generate a token with it on your app's ${TOKEN_PAGES[setting]} page at api.slack.com/apps.`
@@ -64,6 +69,7 @@ const UNTRUSTED_CERTIFICATE = /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY_LEAF)|CE
 /** undici reports the status of a refused tunnel only in its message. */
 const REFUSED_TUNNEL = /Proxy response \((\d+)\)/;
 
+/** Describes why a call got no HTTP response, and which setting to check. `cause` is the innermost error. */
 function formatNetworkAdvice(cause: Error): string {
   const code = getErrorCode(cause);
   if (UNTRUSTED_CERTIFICATE.test(code)) {
@@ -73,12 +79,13 @@ function formatNetworkAdvice(cause: Error): string {
     return `The TLS handshake with Slack or its proxy failed (${code}). That port may serve plain http, so check the scheme and port in HTTPS_PROXY and SLACK_API_URL.`;
   }
 
-  const [, status] = REFUSED_TUNNEL.exec(cause.message) ?? [];
-  if (status === '407') {
+  const proxyStatus = REFUSED_TUNNEL.exec(cause.message)?.[1];
+  if (proxyStatus === '407') {
     return 'The proxy requires a login (HTTP 407). Set HTTPS_PROXY to a URL such as http://user:password@proxy.example.com:3128.';
   }
-  if (status !== undefined) {
-    return `The proxy refused to connect to Slack (HTTP ${status}). Check HTTPS_PROXY, and that the proxy allows slack.com and its subdomains.`;
+  if (proxyStatus !== undefined) {
+    return `The proxy refused to connect to Slack (HTTP ${proxyStatus}). Check HTTPS_PROXY, and that the proxy allows slack.com and its subdomains.`;
   }
+
   return `Slack is unreachable (${cause.message}). Check the network and SLACK_API_URL. If HTTPS_PROXY or https_proxy is set, check the proxy too: the address that failed may be the proxy's.`;
 }

@@ -1,5 +1,6 @@
 /** Looks up users, groups and channel members. The permission rules are in domain/actions/permissions.ts. */
 import type { UsersInfoResponse, WebClient } from '@slack/web-api';
+import { uniq } from 'es-toolkit';
 import * as z from 'zod';
 import {
   type Allowlist,
@@ -40,30 +41,43 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
   const getGroupMembers = cacheByKey(CACHE_TTL_MS, async (id) =>
     fetchGroupMembers(client, id, await getGroupWorkspace()),
   );
-  const checkRole = (userId: string, role: UserRole) =>
-    checkRoleMembership(userId, role, role === 'requester' ? options.requesters : options.approvers, {
+
+  // The rule in the domain decides which of these lookups are needed.
+  function checkRole(userId: string, role: UserRole) {
+    const allowlist = role === 'requester' ? options.requesters : options.approvers;
+    return checkRoleMembership(userId, role, allowlist, {
       isInChannel: async () => (await getChannelMembers(options.channel)).includes(userId),
       isFullMember: async () => isFullMember(await getUser(userId), await options.identity),
       isInGroup: async (id) => (await getGroupMembers(id)).includes(userId),
     });
-  const report = (error: unknown) => void options.onError(toLookupError(error));
+  }
+
+  /** Reports a failed lookup. Its result, `undefined`, stands for the answer that is unknown. */
+  function reportFailure(error: unknown): undefined {
+    options.onError(toLookupError(error));
+    return undefined;
+  }
+
   return {
     checkRole: (userId, role) =>
       checkRole(userId, role).catch((error: unknown) => {
-        report(error);
+        reportFailure(error);
         return classifyLookupError(error);
       }),
-    async fetchAccountStatus(user) {
-      const account = await getUser(user).catch(report);
+
+    async fetchAccountStatus(userId) {
+      const account = await getUser(userId).catch(reportFailure);
       if (account === undefined) return 'unknown';
       return account.deleted ? 'deactivated' : 'active';
     },
+
     async expandGroups(ids) {
-      const lists = await Promise.all(
-        ids.map((id) => (id.startsWith('S') ? getGroupMembers(id).catch(report) : [id])),
+      // The ID of a user group starts with S. Any other ID is a user's.
+      const memberLists = await Promise.all(
+        ids.map((id) => (id.startsWith('S') ? getGroupMembers(id).catch(reportFailure) : [id])),
       );
-      const userIds = [...new Set(lists.flatMap((list) => list ?? []))];
-      return { userIds, isComplete: !lists.includes(undefined) };
+      const userIds = uniq(memberLists.flatMap((members) => members ?? []));
+      return { userIds, isComplete: !memberLists.includes(undefined) };
     },
   };
 }
@@ -94,21 +108,31 @@ const userSchema = z.object({
   enterprise_user: z.object({ enterprise_id: z.string().optional(), teams: idsSchema.optional() }).optional(),
 });
 
-/** @throws {SlackError} If Slack does not say where the user belongs. */
+/**
+ * Whether an account is an active person in the app's workspace, and not a bot, a guest or an external user.
+ *
+ * @throws {SlackError} If Slack does not say where the user belongs.
+ * @throws {z.ZodError} If Slack omits a field that identifies guests.
+ */
 function isFullMember(account: UsersInfoResponse['user'], { teamId, orgId }: Installation): boolean {
+  // This comes before the parsing, because a deleted account lacks some of the required fields.
   if (account?.deleted || account?.is_bot) return false;
+
   const user = userSchema.parse(account);
   if (user.is_restricted || user.is_ultra_restricted || user.is_stranger) return false;
+
   // In Enterprise Grid, a user can belong to several workspaces, and `team_id` may be missing or name the
   // organization. Belonging to the organization is enough only if the app is installed org-wide.
-  const { enterprise_id, teams = [] } = user.enterprise_user ?? {};
-  const memberships = [user.team_id, ...(orgId === undefined ? teams : [enterprise_id])].filter(Boolean);
+  const isOrgWide = orgId !== undefined;
+  const gridIds = isOrgWide ? [user.enterprise_user?.enterprise_id] : (user.enterprise_user?.teams ?? []);
+  const memberships = [user.team_id, ...gridIds].filter(Boolean);
   if (memberships.length === 0) {
     throw new SlackError('Slack did not report which workspace a user belongs to.');
   }
-  return memberships.includes(orgId ?? teamId);
+  return memberships.includes(isOrgWide ? orgId : teamId);
 }
 
+/** Fetches the user IDs of a channel's members, from all pages of Slack's response. */
 export async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
   const members: string[] = [];
   for await (const page of client.paginate('conversations.members', { channel, limit: 1_000 })) {

@@ -47,8 +47,9 @@ export class InterceptedWebClient extends WebClient {
     this.#intercept = intercept;
   }
 
-  override apiCall(...args: Parameters<WebClient['apiCall']>) {
-    return this.#intercept('slack', args[0], () => super.apiCall(...args));
+  override apiCall(...args: Parameters<WebClient['apiCall']>): ReturnType<WebClient['apiCall']> {
+    const [method] = args;
+    return this.#intercept('slack', method, () => super.apiCall(...args));
   }
 }
 
@@ -79,36 +80,42 @@ export function createClientOptions(
 }
 
 /** Replaces the view of an open modal. Resolves to `false` if the user has closed it. */
-export async function updateView({ interactive }: SlackClients, viewId: string, view: ModalView) {
+export async function updateView(
+  { interactive }: SlackClients,
+  viewId: string,
+  view: ModalView,
+): Promise<boolean> {
   const response = await interactive.views.update({ view_id: viewId, view }).catch((error: unknown) => {
     if (getPlatformErrorCode(error) !== 'not_found') throw error;
   });
   return response !== undefined;
 }
 
+/** A user, and the place where they should see a message that no one else sees. */
+interface PrivateRecipient {
+  readonly userId: string;
+  readonly channel?: string | undefined;
+  readonly threadTs?: string | undefined;
+}
+
 /** Sends an ephemeral message in `channel`, or a direct message if there is no channel or Slack rejects it. */
 export async function sendPrivateMessage(
   { interactive }: SlackClients,
-  {
-    userId,
-    channel,
-    threadTs,
-  }: {
-    readonly userId: string;
-    readonly channel?: string | undefined;
-    readonly threadTs?: string | undefined;
-  },
+  { userId, channel, threadTs }: PrivateRecipient,
   text: string,
 ): Promise<void> {
   if (channel !== undefined) {
-    const response = await interactive.chat
-      .postEphemeral({ channel, user: userId, text, ...(threadTs && { thread_ts: threadTs }) })
-      .catch((error: unknown) => {
-        // If Slack rejects the ephemeral message, the direct message below replaces it.
-        if (getPlatformErrorCode(error) === undefined) throw error;
-      });
-    if (response !== undefined) return;
+    const message = { channel, user: userId, text };
+    try {
+      await interactive.chat.postEphemeral(threadTs ? { ...message, thread_ts: threadTs } : message);
+      return;
+    } catch (error) {
+      // Only a rejection leads to the direct message below. After a lost response, this one may have arrived.
+      const isRejected = getPlatformErrorCode(error) !== undefined;
+      if (!isRejected) throw error;
+    }
   }
+
   const conversation = await interactive.conversations.open({ users: userId });
   await interactive.chat.postMessage({ channel: conversation.channel?.id ?? userId, text });
 }
@@ -119,20 +126,24 @@ const REDUNDANT_LINE_PATTERN = /^(http request failed|Failed to retrieve a new W
 /** Adapts our logger for Bolt. Debug and info lines are dropped, because payloads contain secrets. */
 export function createBoltLogger(log: Logger): BoltLogger {
   const noop = () => undefined;
-  const createWriter =
-    (level: 'warn' | 'error') =>
-    (...args: unknown[]) => {
-      const line = args.map(formatLogArgument).join(' ');
-      log[REDUNDANT_LINE_PATTERN.test(line) ? 'debug' : level](line);
-    };
+
+  function write(level: 'warn' | 'error', args: readonly unknown[]): void {
+    const line = args.map(formatLogArgument).join(' ');
+    if (REDUNDANT_LINE_PATTERN.test(line)) {
+      log.debug(line);
+    } else {
+      log[level](line);
+    }
+  }
+
   return {
     debug: noop,
     info: noop,
     setLevel: noop,
     setName: noop,
     getLevel: () => LogLevel.WARN,
-    warn: createWriter('warn'),
-    error: createWriter('error'),
+    warn: (...args: unknown[]) => write('warn', args),
+    error: (...args: unknown[]) => write('error', args),
   };
 }
 
@@ -163,18 +174,25 @@ export function toBotIdentity(response: AuthTestResponse): BotIdentity {
  *
  * @throws {SetupError} If Slack rejects the token.
  */
-export async function fetchBotIdentity(client: WebClient, log: Logger, signal: AbortSignal) {
+export async function fetchBotIdentity(
+  client: WebClient,
+  log: Logger,
+  signal: AbortSignal,
+): Promise<BotIdentity> {
   const loggedCodes = new Set<string>();
+
   for (;;) {
     try {
       return toBotIdentity(await client.auth.test());
     } catch (error) {
       if (isTokenError(error)) throw createInvalidTokenError('SLACK_BOT_TOKEN', error);
+
       const code = getErrorCode(error instanceof Error ? findRootCause(error) : error);
       const reason = formatSetupAdvice(error, 'SLACK_BOT_TOKEN') ?? formatError(error);
       if (!loggedCodes.has(code)) log.warn('cannot sign in to Slack; retrying', { error: reason });
       loggedCodes.add(code);
     }
+
     await sleep(5_000, undefined, { signal });
   }
 }

@@ -1,5 +1,6 @@
 /** Opens an alert, repeats it, and closes it, whatever its cause. */
 
+import { union } from 'es-toolkit';
 import { isAboutLocation, isUnknown } from '../../domain/follow-up/follow-up-rules.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
@@ -11,6 +12,7 @@ import { formatAllClear, formatClosedAlert } from '../views/thread/alerts.ts';
 import type { Reply } from '../views/thread/reply.ts';
 import type { Alert } from './alerts.ts';
 import { PAUSE_KEY } from './alerts.ts';
+
 /** How long a problem must be gone before the thread says so. One that recurs sooner mentions nobody. */
 export const ALL_CLEAR_DELAY_MS = 60_000;
 const FIRST_REMINDER_DELAY_MS = WAIT_LIMIT_MINUTES * 60_000;
@@ -27,35 +29,61 @@ export interface AlertUpdate {
   readonly state?: AlertState;
 }
 
-/** If the clock was set back, `time` is in the future. That counts as elapsed, because early is better than never. */
+/**
+ * Whether `durationMs` has passed since the ISO 8601 `time`.
+ *
+ * If the clock was set back, `time` is in the future. That counts as elapsed, because early is better than never.
+ */
 function hasElapsed(time: string, durationMs: number, now: Date): boolean {
   const elapsedMs = now.getTime() - Date.parse(time);
   return elapsedMs < 0 || elapsedMs >= durationMs;
 }
 
-/** Plans an open alert. It is posted for each new cause, after 15 minutes, and then hourly. */
+/**
+ * Plans an open alert. It is posted for each new cause, after 15 minutes, and then hourly. In between, it is edited.
+ *
+ * @param previous What the cursor has recorded about the alert; `undefined` if it has not been posted yet.
+ */
 export function planOpenAlert(
   alert: Alert,
-  before: AlertState | undefined,
+  previous: AlertState | undefined,
   { now, seq, admins }: { readonly now: Date; readonly seq: number; readonly admins: readonly string[] },
 ): AlertUpdate {
   const { key, summary, migrations } = alert;
-  const causes = [...new Set([...(before?.causes ?? []), ...alert.causes])];
-  const isNew = before === undefined || causes.length > before.causes.length;
-  const isDue =
-    isNew ||
-    (alert.needsReminders &&
-      hasElapsed(before.postedAt, before.isReminder ? HOUR_MS : FIRST_REMINDER_DELAY_MS, now));
-  const timing = isDue ? { postedAt: now.toISOString(), isReminder: !isNew } : before;
-  const content = alert.format(timing.isReminder ? admins : undefined);
-  const isBroadcast = alert.isCritical === true && before?.channelTs === undefined;
+
+  // Earlier causes are remembered, so one that goes away and comes back mentions no one again.
+  const causes = union(previous?.causes ?? [], alert.causes);
+  const hasNewCause = previous === undefined || causes.length > previous.causes.length;
+  const needsPost = hasNewCause || (alert.needsReminders && isReminderDue(previous, now));
+
+  // A reminder also mentions the administrators, and keeps those mentions when it is edited.
+  const { postedAt, isReminder } = needsPost
+    ? { postedAt: now.toISOString(), isReminder: !hasNewCause }
+    : previous;
+  const content = alert.format(isReminder ? admins : undefined);
+
+  // Only the first critical message of an alert also goes to the channel.
+  const isBroadcast = alert.isCritical === true && previous?.channelTs === undefined;
   return {
     kind: 'alert',
     key,
     content,
-    post: isDue ? { ...content, isBroadcast } : undefined,
-    state: { ...before, ...timing, causes, summary, migrations, seenSeq: seq, goneAt: undefined },
+    post: needsPost ? { ...content, isBroadcast } : undefined,
+    state: {
+      ...previous,
+      postedAt,
+      isReminder,
+      causes,
+      summary,
+      migrations,
+      seenSeq: seq,
+      goneAt: undefined,
+    },
   };
+}
+
+function isReminderDue({ postedAt, isReminder }: AlertState, now: Date): boolean {
+  return hasElapsed(postedAt, isReminder ? HOUR_MS : FIRST_REMINDER_DELAY_MS, now);
 }
 
 /** Plans an alert whose cause is gone. It ends with a decision, with the end of its migrations, or with an all-clear. */
@@ -69,23 +97,29 @@ export function planClosingAlert(key: string, state: AlertState, view: RequestVi
     content: formatClosedAlert(summary, ending),
   });
 
-  // The decision has its own reply, which names the user.
-  const isDecided = status.decisions.some(
-    (candidate) =>
-      candidate.seq > state.seenSeq &&
-      candidate.action !== 'pause' &&
-      (key === PAUSE_KEY || clusters.some((cluster) => candidate.clusters.includes(cluster.key))),
+  // A user has responded since the cause was last seen. That decision has its own reply, so no all-clear follows.
+  const laterDecisions = status.decisions.filter(
+    ({ seq, action }) => seq > state.seenSeq && action !== 'pause',
+  );
+  if (key === PAUSE_KEY) return close(laterDecisions.length > 0 ? 'decided' : 'unconfirmed');
+  const isDecided = laterDecisions.some((decision) =>
+    clusters.some((cluster) => decision.clusters.includes(cluster.key)),
   );
   if (isDecided) return close('decided');
-  if (key === PAUSE_KEY) return close('unconfirmed');
+
+  // A problem also disappears when its migration is given up, which is no reason for an all-clear.
   const recovered = clusters.filter(({ phase }) => phase !== 'not-migrated');
   if (clusters.length > 0 && recovered.length === 0) return close('not-migrated');
+
+  // The all-clear waits until the problem has been gone for a while without a break. Until then, the message only
+  // points to the card, and the alert keeps its state so that it can be reopened. An ended request does not wait.
   if (mayStillFail(recovered, status)) {
     return { ...close('unconfirmed'), state: { ...state, goneAt: undefined } };
   }
   if (status.endedAt === undefined && !hasElapsed(goneAt, ALL_CLEAR_DELAY_MS, now)) {
     return { ...close('unconfirmed'), state: { ...state, goneAt } };
   }
+
   return { ...close('resolved'), post: formatAllClear(view, recovered) };
 }
 

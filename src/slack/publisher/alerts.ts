@@ -32,8 +32,10 @@ import {
   formatPublishFailure,
   PUBLISH_FAILURE_SUMMARY,
 } from '../views/thread/timeline.ts';
+
 /** Something that needs an operator, for as long as it lasts. */
 export interface Alert {
+  /** Identifies the alert in the cursor, such as `migration 0`, `blocked` or `pause`. */
   readonly key: string;
   /** Opaque IDs. A new one mentions everyone again. */
   readonly causes: readonly string[];
@@ -49,6 +51,7 @@ export interface Alert {
   format(extraUserIds?: readonly string[]): Reply;
 }
 
+/** The key of the alert about a paused request. */
 export const PAUSE_KEY = 'pause';
 /** The key of the alert about the publisher's own internal error. */
 export const PUBLISHER_KEY = 'publisher';
@@ -57,17 +60,23 @@ export const PUBLISHER_KEY = 'publisher';
 export function listAlerts(request: MigrationRequest, view: RequestView, admins: readonly string[]): Alert[] {
   const { phase, pause, problems } = view.status;
   const unapprovedResults = listClusterResults(view.status);
-  // The alert about a result also announces the pause that it causes.
+
+  const alertingProblems = problems.filter((problem) => !isBriefOutage(problem));
+  const alerts = groupBy(alertingProblems, getProblemKey).map((group) =>
+    toProblemAlert(group, request, view),
+  );
+
+  // The results about a cluster's location share one alert, and those about its backups another.
+  for (const results of groupBy(unapprovedResults, isAboutLocation)) {
+    alerts.push(toResultAlert(results, view, admins));
+  }
+
+  // An operator's pause has the reply to that decision, and the alert about a result announces the pause it causes.
   const isPauseExplained =
     pause?.reason === 'operator' || (pause?.reason === 'unapproved-result' && unapprovedResults.length > 0);
-  return [
-    ...groupBy(
-      problems.filter((problem) => !isBriefOutage(problem)),
-      getProblemKey,
-    ).map((group) => toProblemAlert(group, request, view)),
-    ...groupBy(unapprovedResults, isAboutLocation).map((group) => toResultAlert(group, view, admins)),
-    ...(phase === 'paused' && !isPauseExplained ? [toPauseAlert(view)] : []),
-  ];
+  if (phase === 'paused' && !isPauseExplained) alerts.push(toPauseAlert(view));
+
+  return alerts;
 }
 
 /** Each migration has one alert, but those that cannot start share one, because they often have the same cause. */
@@ -76,41 +85,47 @@ function getProblemKey({ code, state, migrationIndex }: Problem): string {
   return state === 'blocked' ? state : `migration ${migrationIndex}`;
 }
 
+/** Creates the one alert for problems that have the same {@link getProblemKey}. */
 function toProblemAlert(
   problems: readonly [Problem, ...Problem[]],
   request: MigrationRequest,
   view: RequestView,
 ): Alert {
   const { status } = view;
+
+  // The message describes one problem: the last one if the migrations are blocked, and otherwise the first.
   const problem = problems.findLast(({ state }) => state === 'blocked') ?? problems[0];
-  const mainProblem = findMainProblem({
-    ...status,
-    problems: status.problems.filter((other) => !isBriefOutage(other)),
+
+  // Only the alert about the problem that the request waits for gets reminders.
+  const alertingProblems = status.problems.filter((other) => !isBriefOutage(other));
+  const mainProblem = findMainProblem({ ...status, problems: alertingProblems });
+
+  // A cause includes the latest decision, because the same failure is news again after an attempt to fix it.
+  const migrationProblems = problems.filter(({ code }) => code !== 'internal-error');
+  const causes = migrationProblems.map((cause) => {
+    const { decisionSeq } = getMigration(request, cause.migrationIndex).history;
+    return [cause.code, getProblemOcp(cause), decisionSeq].join();
   });
-  const ofMigrations = problems.filter(({ code }) => code !== 'internal-error');
-  // The same failure is news again after an operator's attempt to fix it.
-  const causes = ofMigrations.map((cause) =>
-    [
-      cause.code,
-      getProblemOcp(cause),
-      getMigration(request, cause.migrationIndex).history.decisionSeq,
-    ].join(),
-  );
-  // One failed read makes a location unknown. That is critical, but no reason to mention everyone again.
+
+  // It is also news when a cluster turns out to be in no OCP or in two. An unknown location is critical too,
+  // but one failed read causes that, so it is no reason to mention everyone again.
   const isHarmed = listMigrationClusters(status, problem.migrationIndex).some(
     (cluster) => isUnmanaged(cluster) || isManagedTwice(cluster),
   );
+  if (isHarmed) causes.push('harmed');
+
   return {
     key: getProblemKey(problem),
-    causes: isHarmed ? [...causes, 'harmed'] : causes,
+    causes,
     isCritical: getProblemSeverity(problem, status) === 'critical',
-    migrations: ofMigrations.map(({ migrationIndex }) => migrationIndex),
-    needsReminders: problems.some((candidate) => candidate === mainProblem),
+    migrations: migrationProblems.map(({ migrationIndex }) => migrationIndex),
+    needsReminders: mainProblem !== undefined && problems.includes(mainProblem),
     summary: formatAlertSummary(view, problem),
     format: (extraUserIds) => formatAlert(view, problem, formatOperatorMentions(view, extraUserIds)),
   };
 }
 
+/** Creates the alert about results that no one approved. They are all about locations, or all about backups. */
 function toResultAlert(
   results: readonly [FollowUp, ...FollowUp[]],
   view: RequestView,
@@ -129,8 +144,11 @@ function toResultAlert(
   };
 }
 
+/** Creates the alert about a pause that no other message announces. */
 function toPauseAlert(view: RequestView): Alert {
   const { pauses, pause, attentionSince, decisions } = view.status;
+
+  // If a click has caused the pause, that user knows about it, and is mentioned only in the reminders.
   const clickedBy = decisions.findLast(({ at }) => at === pause?.since)?.by;
   return {
     key: PAUSE_KEY,
@@ -138,11 +156,11 @@ function toPauseAlert(view: RequestView): Alert {
     migrations: [],
     needsReminders: attentionSince !== undefined,
     summary: formatAlertSummary(view),
-    format: (extraUserIds) =>
-      formatPauseNotice(
-        view,
-        formatOperatorMentions(view, extraUserIds, extraUserIds === undefined ? clickedBy : undefined),
-      ),
+    format(extraUserIds) {
+      const isReminder = extraUserIds !== undefined;
+      const mentions = formatOperatorMentions(view, extraUserIds, isReminder ? undefined : clickedBy);
+      return formatPauseNotice(view, mentions);
+    },
   };
 }
 

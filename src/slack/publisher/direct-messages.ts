@@ -40,15 +40,20 @@ export async function notifyByDirectMessage(
     errorCode: getPlatformErrorCode(channelError),
     texts,
   });
+
+  // The approvers' groups are expanded to their members. The administrators' groups are left out.
   const adminUsers = splitUsersAndGroups(slack.admins).users;
   const ids = [spec.requester, ...adminUsers, ...spec.approvers, ...approvals.map(({ user }) => user)];
   const { userIds } = await slack.users.expandGroups(ids);
+
+  // One recipient who cannot be reached must not keep the message from the others.
   const results = await Promise.allSettled(
     userIds.map((userId) => sendPrivateMessage(slack.clients, { userId }, text)),
   );
   for (const result of results) {
     if (result.status === 'rejected') reportError(slack, 'direct message', result.reason, { request: id });
   }
+
   if (results.every(({ status }) => status === 'rejected')) throw channelError;
 }
 
@@ -59,14 +64,18 @@ export async function notifyByDirectMessage(
 export function createCredentialDelivery(client: WebClient): CredentialDelivery {
   /** The `ts` of each request's parent message. After a restart, the next file starts a new thread. */
   const threadsByRequest = new Map<string, string>();
+
   return {
     async deliver({ id, spec }, clusterSpec, file, importInstructions) {
       const clusterCount = spec.migrations.flat().length;
       try {
-        const { channel: { id: channel } = {} } = await client.conversations.open({ users: spec.requester });
+        const conversation = await client.conversations.open({ users: spec.requester });
+        const channel = conversation.channel?.id;
         if (channel === undefined) {
           throw new SlackError('Slack did not open a direct message with the requester.');
         }
+
+        // The first of several files starts their thread.
         if (clusterCount > 1 && !threadsByRequest.has(id)) {
           const { ts = '' } = await client.chat.postMessage({
             channel,
@@ -74,31 +83,43 @@ export function createCredentialDelivery(client: WebClient): CredentialDelivery 
           });
           threadsByRequest.set(id, ts);
         }
+
         const threadTs = threadsByRequest.get(id);
+        const destination = threadTs ? { channel_id: channel, thread_ts: threadTs } : { channel_id: channel };
         await client.filesUploadV2({
-          ...(threadTs ? { channel_id: channel, thread_ts: threadTs } : { channel_id: channel }),
+          ...destination,
           filename: file.name,
           title: file.name,
           file: Buffer.from(file.bytes),
           initial_comment: formatCredentialComment(spec, getClusterKey(clusterSpec), importInstructions),
         });
       } catch (error) {
-        const seconds = getRetryAfterSeconds(error);
-        if (seconds !== undefined) {
-          throw new SlackError(
-            `Slack is limiting uploads, and will accept the credential file in ${seconds} seconds.`,
-          );
-        }
-        if (!isPermanentSlackError(error)) throw wrapSlackError(error);
-        if (getPlatformErrorCode(error) === 'user_disabled') {
-          throw new PreconditionError(
-            'The requester has left Slack and cannot receive the credential file. Cancel this request and submit a new one.',
-          );
-        }
-        throw new PreconditionError(
-          `Slack rejected the credential file (${getPlatformErrorCode(error)}). Allow file uploads and messages from this app.`,
-        );
+        throw toDeliveryError(error);
       }
     },
   };
+}
+
+/**
+ * Translates the error of a failed upload: to a {@link SlackError} if a later attempt may succeed, and to a
+ * {@link PreconditionError} if someone must act first. An error that is not Slack's stays as it is.
+ */
+function toDeliveryError(error: unknown): unknown {
+  const seconds = getRetryAfterSeconds(error);
+  if (seconds !== undefined) {
+    return new SlackError(
+      `Slack is limiting uploads, and will accept the credential file in ${seconds} seconds.`,
+    );
+  }
+  if (!isPermanentSlackError(error)) return wrapSlackError(error);
+
+  const code = getPlatformErrorCode(error);
+  if (code === 'user_disabled') {
+    return new PreconditionError(
+      'The requester has left Slack and cannot receive the credential file. Cancel this request and submit a new one.',
+    );
+  }
+  return new PreconditionError(
+    `Slack rejected the credential file (${code}). Allow file uploads and messages from this app.`,
+  );
 }

@@ -20,7 +20,7 @@ import type { AlertUpdate } from './alert-lifecycle.ts';
 import type { Alert } from './alerts.ts';
 
 const UNMANAGED_KEY = 'obproxy';
-/** The start of the wait follows it, so that each wait has its own message. */
+/** The key ends with the time at which the wait for the move-out began, so that each wait has its own message. */
 const MOVE_OUT_KEY_PREFIX = 'obproxy-move-out ';
 
 type Closing = Omit<AlertUpdate, 'kind' | 'key'>;
@@ -30,6 +30,7 @@ export function listProxyAlerts(view: RequestView, admins: readonly string[]): A
   return compact([findUnmanagedAlert(view, admins), findMoveOutAlert(view)]);
 }
 
+/** Returns the alert about OBProxies that are in no OCP; `undefined` if none of them needs one. */
 function findUnmanagedAlert(view: RequestView, admins: readonly string[]): Alert | undefined {
   const [first, ...others] = view.status.unapprovedResults.filter(isAboutProxy);
   if (first === undefined) return undefined;
@@ -37,7 +38,7 @@ function findUnmanagedAlert(view: RequestView, admins: readonly string[]): Alert
   const results = [first, ...others] as const;
   return {
     key: UNMANAGED_KEY,
-    // The end of the request is news even after an alert during a stall, because the takeover is then due.
+    // The end of the request is a cause too: the takeover is then due, so everyone is mentioned again.
     causes: compact([...results.map(({ proxy }) => proxy), view.status.endedAt]),
     isCritical: true,
     migrations: [],
@@ -47,6 +48,7 @@ function findUnmanagedAlert(view: RequestView, admins: readonly string[]): Alert
   };
 }
 
+/** Returns the message that asks the requester to move OBProxies out; `undefined` unless Moveout waits for that. */
 function findMoveOutAlert(view: RequestView): Alert | undefined {
   const { proxyWait } = view.status;
   if (proxyWait === undefined) return undefined;
@@ -67,20 +69,31 @@ export function planClosingProxyAlert(
   state: AlertState,
   { view, events }: { readonly view: RequestView; readonly events: readonly RequestEvent[] },
 ): AlertUpdate | undefined {
+  // The alert's causes include the names of the OBProxies that it was about.
   const proxies = view.status.proxies.filter(({ name }) => state.causes.includes(name));
   if (key === UNMANAGED_KEY) return { kind: 'alert', key, ...closeUnmanagedAlert(proxies, state, view) };
+
   if (!key.startsWith(MOVE_OUT_KEY_PREFIX)) return undefined;
-  return { kind: 'alert', key, ...closeMoveOutAlert(proxies, events.slice(state.seenSeq), view) };
+  const laterEvents = events.slice(state.seenSeq);
+  return { kind: 'alert', key, ...closeMoveOutAlert(proxies, laterEvents, view) };
 }
 
+/**
+ * Closes the request for a move-out: as finished if the OBProxies have left, and otherwise as withdrawn.
+ *
+ * @param laterEvents The events since the publisher last saw Moveout waiting for these OBProxies.
+ */
 function closeMoveOutAlert(
   proxies: readonly ProxyStatus[],
   laterEvents: readonly RequestEvent[],
   view: RequestView,
 ): Closing {
-  const next = laterEvents.find(({ type }) => type === 'proxies-left' || type === 'proxy-move-out-requested');
+  // A `proxies-left` event ends this wait only if no newer request for a move-out precedes it.
+  const nextProxyEvent = laterEvents.find(
+    ({ type }) => type === 'proxies-left' || type === 'proxy-move-out-requested',
+  );
   const remaining = proxies.filter(({ check }) => !check?.hasLeft);
-  if (next?.type === 'proxies-left' || remaining.length === 0) {
+  if (nextProxyEvent?.type === 'proxies-left' || remaining.length === 0) {
     return { content: formatFinishedMoveOut(proxies, view) };
   }
 
@@ -88,15 +101,19 @@ function closeMoveOutAlert(
   return { content: formatWithdrawnMoveOut(proxies), post: formatWithdrawal(remaining, view) };
 }
 
+/** Closes the alert about OBProxies that were in no OCP, once none of them has a follow-up any more. */
 function closeUnmanagedAlert(proxies: readonly ProxyStatus[], state: AlertState, view: RequestView): Closing {
   const { status } = view;
 
-  // The paging also stops when the request continues or a takeover begins. Neither makes a restart safe.
+  // The alert's cause also disappears when the request continues or a takeover begins. Neither makes it safe to
+  // restart the OBProxy, so the alert keeps its state, and gets no all-clear yet.
   const isOpen = listAffectedProxies(status, status.followUps).some((proxy) => proxies.includes(proxy));
   if (isOpen) return { content: formatClosedAlert(state.summary, 'unconfirmed'), state };
 
+  // A follow-up that a user has closed gets no all-clear, because nothing was taken over.
   const closedByUser = listAffectedProxies(status, status.closedFollowUps);
   const takenOver = proxies.filter((proxy) => !closedByUser.includes(proxy));
+
   const isDecided = status.decisions.some(
     ({ seq, followUps }) => seq > state.seenSeq && followUps?.some(isAboutProxy),
   );

@@ -1,6 +1,7 @@
 /** Keeps a request's card and thread in sync with its events. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { uniq } from 'es-toolkit';
 import type { Timeouts } from '../../domain/planner/timeouts.ts';
 import { hasEnded, isSettled, type MigrationRequest } from '../../domain/request/request.ts';
 import { OperationalError } from '../../ports/errors.ts';
@@ -8,7 +9,7 @@ import type { Clock } from '../../ports/runtime.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
-import type { MessageQueue } from '../client/rate-limiter.ts';
+import type { EditTarget, MessageQueue, UrgencyCheck } from '../client/rate-limiter.ts';
 import { fetchUserName } from '../client/user-directory.ts';
 import { createRequestView, type SlackContext } from '../context.ts';
 import type { MessageContent } from '../text/blocks.ts';
@@ -26,13 +27,19 @@ import { collectPosts, syncThread } from './thread.ts';
 import type { PlannedMessage } from './thread-plan.ts';
 import { planThread } from './thread-plan.ts';
 
+/** Plans a request's thread, given what the cursor says that the thread already shows. */
 type ThreadPlanner = (cursor: Cursor) => PlannedMessage[];
-type MessageRef = NonNullable<Cursor['card']>;
 
-/** Compares cursors as they are stored, which drops undefined fields. */
-const isSameCursor = (a: Cursor, b: Cursor) =>
-  JSON.stringify(a) === JSON.stringify(b) ||
-  isDeepStrictEqual(JSON.parse(JSON.stringify(a)), JSON.parse(JSON.stringify(b)));
+interface PublisherOptions {
+  readonly monotonicClock: Clock;
+  readonly timeouts: Timeouts & PublisherIntervals;
+}
+
+/** What a message was last posted or edited as, and when. */
+interface SentMessage {
+  readonly json: string;
+  readonly monotonicMs: number;
+}
 
 /**
  * Creates the function that updates Slack for one request. It resolves to the time of the next update, or to
@@ -43,26 +50,13 @@ const isSameCursor = (a: Cursor, b: Cursor) =>
 export function createPublisher(
   slack: SlackContext,
   messageQueue: MessageQueue,
-  {
-    monotonicClock,
-    timeouts,
-  }: { readonly monotonicClock: Clock; readonly timeouts: Timeouts & PublisherIntervals },
+  { monotonicClock, timeouts }: PublisherOptions,
 ): (id: string) => Promise<Date | undefined> {
   const { engine, admins, clock } = slack;
   const queue = addContentFallback(messageQueue, (error) => reportError(slack, 'message', error));
-  /** What each message was last sent as, and when on the monotonic clock, by request ID and then by `ts`. */
-  const sent = new Map<string, Map<string, { readonly json: string; readonly at: number }>>();
   const { loadCursor, saveCursor } = createCursorStore(slack.cursors);
-
-  /** The check also asks the engine again, because a migration may have stalled since the request was loaded. */
-  const createUrgencyCheck = (request: MigrationRequest) => {
-    const { attentionSince, problems, severity } = engine.getStatus(request);
-    const isUrgent =
-      attentionSince !== undefined ||
-      severity === 'critical' ||
-      problems.some(({ state }) => state === 'delayed');
-    return () => isUrgent || engine.getActivity(request).hasStall;
-  };
+  /** By request ID and then by `ts`. It saves the edits that would change nothing. */
+  const sentMessages = new Map<string, Map<string, SentMessage>>();
 
   return (id) =>
     publish(id).catch((error: unknown) => {
@@ -73,46 +67,90 @@ export function createPublisher(
     const stored = await engine.loadRequest(id);
     if (stored === undefined) return undefined;
     const { request } = stored;
+
+    // Planning does no I/O, so the names that the replies need are fetched first.
     const userNames = await fetchActorNames(stored, await loadCursor(id));
     const createView = (state: MigrationRequest) => ({ ...createRequestView(slack, state), userNames });
     const plan: ThreadPlanner = (cursor) => planThread(stored, cursor, { createView, admins });
+
     try {
-      const thread = openThread(request, await syncCard(request, plan));
-      await syncThread(thread, plan(thread.getCursor()));
+      // The card comes first, because the thread consists of replies to it.
+      const cursor = await syncCard(request, plan);
+      const thread = openThread(request, cursor);
+      await syncThread(thread, plan(cursor));
+
+      // The channel has accepted everything, so any redirection to direct messages is over.
       await thread.save({ isRedirected: undefined });
     } catch (error) {
       if (isPermanentSlackError(error)) await fallBackToDirectMessages(request, plan, error);
-      if (!(wrapSlackError(error) instanceof OperationalError)) {
+
+      // A bug leaves the card out of date, which may hide an unmanaged cluster, so the operators must know.
+      const isInternalError = !(wrapSlackError(error) instanceof OperationalError);
+      if (isInternalError) {
         await alertInternalError(request).catch((alertError: unknown) =>
           reportError(slack, 'alert', alertError, { request: id }),
         );
       }
       throw error;
     }
-    if (isSettled(request)) sent.delete(id);
+
+    if (isSettled(request)) sentMessages.delete(id);
+
     const delayMs = getNextDelayMs(request, await loadCursor(id));
     return delayMs === undefined ? undefined : new Date(clock.now().getTime() + delayMs);
   }
 
-  /** A user whose name Slack does not return is mentioned instead. */
-  async function fetchActorNames({ request }: StoredRequest, { postedSeq }: Cursor) {
-    const ids = new Set(request.decisions.filter(({ seq }) => seq > postedSeq).map(({ by }) => by));
-    const fetchName = (id: string) => fetchUserName(slack.clients.interactive, id).catch(() => undefined);
-    return new Map(await Promise.all([...ids].map(async (id) => [id, await fetchName(id)] as const)));
+  /**
+   * Fetches the names, by user ID, of the users whose decisions the thread has yet to report.
+   * A name that Slack does not return is `undefined`, and the reply mentions that user instead.
+   */
+  async function fetchActorNames(
+    { request }: StoredRequest,
+    { postedSeq }: Cursor,
+  ): Promise<Map<string, string | undefined>> {
+    const unreportedDecisions = request.decisions.filter(({ seq }) => seq > postedSeq);
+    const userIds = uniq(unreportedDecisions.map(({ by }) => by));
+
+    const fetchEntry = async (userId: string): Promise<[string, string | undefined]> => {
+      const name = await fetchUserName(slack.clients.interactive, userId).catch(() => undefined);
+      return [userId, name];
+    };
+    return new Map(await Promise.all(userIds.map(fetchEntry)));
   }
 
+  /** Returns how soon to update a request's messages again; `undefined` if only a new event can change them. */
   function getNextDelayMs(request: MigrationRequest, { alerts = {} }: Cursor): number | undefined {
     const { cardRefreshMs, progressIntervalMs, stalledPollMs } = timeouts;
     const { pace, requestCount } = engine.getActivity(request);
-    // All requests share Slack's limit.
+
+    // All requests share Slack's limit on edits, so two of them are each updated half as often as one.
     const intervalMs = progressIntervalMs * Math.max(1, requestCount);
     if (pace === 'running') return intervalMs;
+
     // What is known about a stalled migration changes only as often as it is observed.
     if (pace === 'stalled') return Math.max(intervalMs, stalledPollMs);
+
+    // An internal error can come and go without an event, so its alert is updated even after the end.
     if (hasEnded(request) && !('internal-error' in alerts)) return undefined;
-    return Object.keys(alerts).length > 0 ? Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS) : cardRefreshMs;
+
+    // An open alert may be due for a reminder or an all-clear.
+    const hasOpenAlert = Object.keys(alerts).length > 0;
+    return hasOpenAlert ? Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS) : cardRefreshMs;
   }
 
+  /** Creates the check that lets a request's messages jump the queue while it needs someone's attention. */
+  function createUrgencyCheck(request: MigrationRequest): UrgencyCheck {
+    const { attentionSince, problems, severity } = engine.getStatus(request);
+    const isUrgent =
+      attentionSince !== undefined ||
+      severity === 'critical' ||
+      problems.some(({ state }) => state === 'delayed');
+
+    // The check asks the engine again, because a migration may stall while a message is in the queue.
+    return () => isUrgent || engine.getActivity(request).hasStall;
+  }
+
+  /** Posts or repeats the alert that the publisher itself has failed, without planning the rest of the thread. */
   async function alertInternalError(request: MigrationRequest): Promise<void> {
     const cursor = await loadCursor(request.id);
     const alert = createPublisherAlert(request, admins);
@@ -121,68 +159,71 @@ export function createPublisher(
       seq: request.seq,
       admins,
     });
-    await syncThread(
-      openThread(request, cursor, () => true),
-      [update],
-    );
+
+    // The usual urgency check needs the request's status, and deriving that may be what has failed.
+    const thread = openThread(request, cursor, () => true);
+    await syncThread(thread, [update]);
   }
 
-  /** Without a card, the replies go to the channel. */
+  /** Returns the thread under the cursor's card. Without a card, the replies go to the channel. */
   function openThread(
     request: MigrationRequest,
-    initial: Cursor,
+    initialCursor: Cursor,
     isUrgent = createUrgencyCheck(request),
   ): Thread {
-    const { channel = slack.channel, ts: cardTs } = initial.card ?? {};
-    let cursor = initial;
+    const channel = initialCursor.card?.channel ?? slack.channel;
+    const cardTs = initialCursor.card?.ts;
+    let cursor = initialCursor;
+
     return {
       getCursor: () => cursor,
+
       async save(changes) {
-        const next = { ...cursor, ...changes };
-        if (!isSameCursor(cursor, next)) cursor = await saveCursor(request.id, next);
+        const changedCursor = { ...cursor, ...changes };
+        if (!isSameCursor(cursor, changedCursor)) cursor = await saveCursor(request.id, changedCursor);
       },
+
       async post(reply) {
         const message = renderReply(reply);
-        const ts = await queue.post(
-          channel,
-          () => ({ ...message, ...(reply.isBroadcast && { reply_broadcast: true }) }),
-          cardTs,
-          isUrgent,
-        );
-        noteSent(request, ts, message);
+        const payload = reply.isBroadcast ? { ...message, reply_broadcast: true } : message;
+        const ts = await queue.post(channel, () => payload, cardTs, isUrgent);
+        rememberSentMessage(request, ts, message);
         return ts;
       },
+
       edit: (ts, reply) => editMessage(request, { channel, ts, isUrgent }, () => renderReply(reply)),
     };
   }
 
-  function noteSent({ id }: MigrationRequest, ts: string, message: MessageContent): MessageContent {
-    sent.set(
-      id,
-      (sent.get(id) ?? new Map()).set(ts, {
-        json: JSON.stringify(message),
-        at: monotonicClock.now().getTime(),
-      }),
-    );
-    return message;
+  function rememberSentMessage({ id }: MigrationRequest, ts: string, message: MessageContent): void {
+    const messagesByTs = sentMessages.get(id) ?? new Map<string, SentMessage>();
+    messagesByTs.set(ts, { json: JSON.stringify(message), monotonicMs: monotonicClock.now().getTime() });
+    sentMessages.set(id, messagesByTs);
   }
 
   /** Edits a message, unless the same content was sent within `refreshMs`. */
   async function editMessage(
     request: MigrationRequest,
-    target: MessageRef & { readonly isUrgent: () => boolean },
+    target: EditTarget,
     render: () => MessageContent,
     refreshMs = Number.POSITIVE_INFINITY,
   ): Promise<EditResult> {
-    const last = sent.get(request.id)?.get(target.ts);
-    if (last?.json === JSON.stringify(render()) && monotonicClock.now().getTime() - last.at < refreshMs) {
-      return 'updated';
-    }
+    const lastSent = sentMessages.get(request.id)?.get(target.ts);
+    const isUnchanged = lastSent?.json === JSON.stringify(render());
+    if (isUnchanged && monotonicClock.now().getTime() - lastSent.monotonicMs < refreshMs) return 'updated';
+
     try {
-      await queue.edit(target, () => noteSent(request, target.ts, render()));
+      // The queue renders the message again when its turn comes, and that version is the one to remember.
+      await queue.edit(target, () => {
+        const message = render();
+        rememberSentMessage(request, target.ts, message);
+        return message;
+      });
       return 'updated';
     } catch (error) {
-      sent.get(request.id)?.delete(target.ts);
+      // Slack may not show what was remembered, so the next edit must not be skipped.
+      sentMessages.get(request.id)?.delete(target.ts);
+
       const code = getPlatformErrorCode(error);
       if (code === 'edit_window_closed' || code === 'cant_update_message') return 'locked';
       if (code === 'message_not_found') return 'deleted';
@@ -193,19 +234,28 @@ export function createPublisher(
   /** Edits the card, or posts a new one if that is impossible. Resolves to the updated cursor. */
   async function syncCard(request: MigrationRequest, plan: ThreadPlanner): Promise<Cursor> {
     const cursor = await loadCursor(request.id);
-    const notice = engine.ocps.find((ocp) => ocp.notice)?.notice;
+    const notice = engine.ocps.find((client) => client.notice)?.notice;
     const render = () => renderCard(createRequestView(slack, request), { notice });
     const isUrgent = createUrgencyCheck(request);
     const { channel } = slack;
-    // MOVEOUT_CHANNEL may have changed since the card was posted. An unchanged edit reveals a deleted card.
-    const result =
-      cursor.card?.channel === channel
-        ? await editMessage(request, { ...cursor.card, isUrgent }, render, timeouts.cardRefreshMs)
-        : 'deleted';
-    if (result === 'updated' || (result === 'locked' && !plan(cursor).some(isNews))) return cursor;
+
+    // A card counts as deleted if it was never posted, or if MOVEOUT_CHANNEL has changed since.
+    let result: EditResult = 'deleted';
+    if (cursor.card?.channel === channel) {
+      // Even an unchanged card is edited now and then, because that reveals whether someone has deleted it.
+      result = await editMessage(request, { ...cursor.card, isUrgent }, render, timeouts.cardRefreshMs);
+    }
+    if (result === 'updated') return cursor;
+
+    // A new card starts a new thread, so one that is merely locked stays until there is news.
+    if (result === 'locked' && !plan(cursor).some(isNews)) return cursor;
+
     const ts = await queue.post(channel, render, undefined, isUrgent);
-    // Replaying the events asks the approvers again in the new thread.
+
+    // If the card was deleted before the approval, replaying the events asks the approvers again.
     const postedSeq = result === 'deleted' && !request.isApproved ? 0 : cursor.postedSeq;
+
+    // The new cursor forgets the old thread's alerts and progress messages, so the new thread gets its own.
     return saveCursor(request.id, { postedSeq, lastMorning: cursor.lastMorning, card: { channel, ts } });
   }
 
@@ -215,17 +265,27 @@ export function createPublisher(
     plan: ThreadPlanner,
     channelError: unknown,
   ): Promise<void> {
-    const before = await loadCursor(request.id);
-    const { texts, cursor } = await collectPosts(before, plan(before));
+    const cursorBefore = await loadCursor(request.id);
+    const { texts, cursor: cursorAfter } = await collectPosts(cursorBefore, plan(cursorBefore));
+
     // Users are notified once even if nothing is pending, because they cannot use the card in the channel.
-    const isFirstNotice = !before.isRedirected && !hasEnded(request);
+    const isFirstNotice = !cursorBefore.isRedirected && !hasEnded(request);
     if (texts.length > 0 || isFirstNotice) {
       // The final message relies on the checklist, which cannot be posted either.
       if (hasEnded(request)) texts.push(formatChecklist(createRequestView(slack, request)).text);
       await notifyByDirectMessage(slack, request, texts, channelError);
     }
-    await openThread(request, before).save({ ...cursor, isRedirected: true });
+
+    // The messages now count as posted, so the next attempt does not send them again.
+    await openThread(request, cursorBefore).save({ ...cursorAfter, isRedirected: true });
   }
+}
+
+/** Compares cursors as they are stored, which drops undefined fields. The order of the fields does not matter. */
+function isSameCursor(first: Cursor, second: Cursor): boolean {
+  const firstJson = JSON.stringify(first);
+  const secondJson = JSON.stringify(second);
+  return firstJson === secondJson || isDeepStrictEqual(JSON.parse(firstJson), JSON.parse(secondJson));
 }
 
 /** Whether a message is worth replacing a card that can no longer be edited. A reminder is not. */

@@ -6,6 +6,7 @@ import type { Reply } from '../views/thread/reply.ts';
 import type { AlertUpdate } from './alert-lifecycle.ts';
 import type { CurrentMessage, PlannedMessage } from './thread-plan.ts';
 import type { TimelineEntry } from './timeline.ts';
+
 /** `deleted`: the message is gone. `locked`: the workspace no longer allows editing it. */
 export type EditResult = 'updated' | 'deleted' | 'locked';
 
@@ -20,6 +21,7 @@ export interface Thread {
   edit(ts: string, reply: Reply): Promise<EditResult>;
 }
 
+/** Posts and edits the planned messages in order. It stops at the first failure, so none overtakes another. */
 export async function syncThread(thread: Thread, plan: readonly PlannedMessage[]): Promise<void> {
   for (const message of plan) {
     if (message.kind === 'once') await postOnce(thread, message);
@@ -33,41 +35,71 @@ async function postOnce(thread: Thread, { reply, cursor }: TimelineEntry): Promi
   await thread.save(cursor);
 }
 
+/** Edits a message, or posts it if it is new, deleted or locked. */
 async function keepCurrent(thread: Thread, { key, reply }: CurrentMessage): Promise<void> {
   const { messages = {} } = thread.getCursor();
-  if (messages[key] !== undefined && (await thread.edit(messages[key], reply)) === 'updated') return;
+  const existingTs = messages[key];
+  if (existingTs !== undefined) {
+    const result = await thread.edit(existingTs, reply);
+    if (result === 'updated') return;
+  }
+
   const ts = await thread.post(reply);
   if (ts !== undefined) await thread.save({ messages: { ...messages, [key]: ts } });
 }
 
+/** Posts an alert's new message, if it has one, and then brings its earlier messages up to date. */
 async function updateAlert(thread: Thread, { key, content, post, state }: AlertUpdate): Promise<void> {
-  const { [key]: before, ...others } = thread.getCursor().alerts ?? {};
-  const postedTs = post && (await thread.post(post));
-  if (state !== undefined) {
+  const { [key]: previous, ...otherAlerts } = thread.getCursor().alerts ?? {};
+  const staysOpen = state !== undefined;
+
+  // A new message is recorded at once, so that a failed edit below does not have it posted again.
+  const postedTs = post === undefined ? undefined : await thread.post(post);
+  if (staysOpen) {
+    const ts = postedTs ?? state.ts;
     const channelTs = post?.isBroadcast ? postedTs : state.channelTs;
-    await thread.save({ alerts: { ...others, [key]: { ...state, ts: postedTs ?? state.ts, channelTs } } });
+    await thread.save({ alerts: { ...otherAlerts, [key]: { ...state, ts, channelTs } } });
   }
-  // The channel must not see an alert end while its cause lasts, so a newer message does not replace that copy.
-  if (before?.channelTs !== undefined) await thread.edit(before.channelTs, { ...content, isBroadcast: true });
-  if (before?.ts !== undefined && before.ts !== before.channelTs) {
-    await thread.edit(before.ts, post && state ? formatClosedAlert(before.summary, 'replaced') : content);
+
+  // The message that also went to the channel always has the current content, even if a newer one exists.
+  // Otherwise, the channel would see the alert end while its cause lasts.
+  if (previous?.channelTs !== undefined) {
+    await thread.edit(previous.channelTs, { ...content, isBroadcast: true });
   }
-  if (state === undefined) await thread.save({ alerts: others });
+
+  // A message that is only in the thread is current until a newer one, such as a reminder, replaces it.
+  if (previous?.ts !== undefined && previous.ts !== previous.channelTs) {
+    const isReplaced = post !== undefined && staysOpen;
+    await thread.edit(previous.ts, isReplaced ? formatClosedAlert(previous.summary, 'replaced') : content);
+  }
+
+  // A closed alert is forgotten last, so that its edits are repeated if one of them fails.
+  if (!staysOpen) await thread.save({ alerts: otherAlerts });
 }
 
-/** Returns the texts that a plan would post, other than those that need edits, and the cursor after them. */
-export async function collectPosts(initial: Cursor, plan: readonly PlannedMessage[]) {
-  const cursor = { ...initial };
+/**
+ * Runs a plan without Slack, for delivery by direct message. Resolves to the texts that it would post, and the
+ * cursor after them. The messages that are kept current are left out, because they depend on edits.
+ */
+export async function collectPosts(
+  initialCursor: Cursor,
+  plan: readonly PlannedMessage[],
+): Promise<{ texts: string[]; cursor: Cursor }> {
+  const cursor = { ...initialCursor };
   const texts: string[] = [];
   const collector: Thread = {
     getCursor: () => cursor,
-    save: async (changes) => void Object.assign(cursor, changes),
-    post: async ({ text }) => void texts.push(text),
+    async save(changes) {
+      Object.assign(cursor, changes);
+    },
+    async post({ text }) {
+      texts.push(text);
+      return undefined;
+    },
     edit: async () => 'locked',
   };
-  await syncThread(
-    collector,
-    plan.filter(({ kind }) => kind !== 'current'),
-  );
+
+  const postedMessages = plan.filter(({ kind }) => kind !== 'current');
+  await syncThread(collector, postedMessages);
   return { texts, cursor };
 }
