@@ -1,5 +1,6 @@
 /** The buttons of a card and its alerts: which ones appear, where, and under which labels. */
-import type { ActionsBlock } from '@slack/types';
+import type { ActionsBlock, Button } from '@slack/types';
+import { partition } from 'es-toolkit';
 import { isRequestAction } from '../../../domain/events/events.ts';
 import { listProblemActions } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
@@ -39,40 +40,57 @@ export function renderCardButtons(status: RequestStatus, isPrivate = false): Act
 /** Renders those of the card's actions that concern one problem, which may be none. A pause gets them all. */
 export function renderAlertButtons(problem: Problem | undefined, status: RequestStatus): ActionsBlock[] {
   if (problem === undefined) return [renderCardButtons(status)];
+
+  // View Task shows the task of the active migration, so the alert about another one does not offer it.
   const isActive = problem.migrationIndex === status.activeMigrationIndex;
-  const own = compact<CardAction>([isActive && 'task', ...listProblemActions(problem, status)]);
-  const actions = listCardActions(status).filter((action) => own.includes(action));
-  const likely = problem.state === 'stalled' ? listLikelyActions(status) : own;
-  return actions.length === 0 ? [] : [renderButtonRow(actions, likely, status)];
+  const problemActions = compact<CardAction>([isActive && 'task', ...listProblemActions(problem, status)]);
+  const actions = listCardActions(status).filter((action) => problemActions.includes(action));
+
+  const likelyActions = problem.state === 'stalled' ? listLikelyActions(status) : problemActions;
+  return actions.length === 0 ? [] : [renderButtonRow(actions, likelyActions, status)];
 }
 
+/** Renders `actions` as one row: the recommended one in green, then the likely ones, and the rest in a menu. */
 function renderButtonRow(
   actions: readonly CardAction[],
-  likely: readonly CardAction[],
+  likelyActions: readonly CardAction[],
   status: RequestStatus,
 ): ActionsBlock {
-  const primary = actions.find((action) => action === status.recommendedAction);
-  const others = actions.filter((action) => action !== primary);
-  const hasButton = (action: CardAction) =>
-    likely.includes(action) && !(isRequestAction(action) && isOverride(action, status));
-  const toValue = (action: CardAction) =>
-    encodeButtonValue({
-      action,
-      id: status.id,
-      versionToken: status.actions.find(({ kind }) => kind === action)?.versionToken ?? '',
-    });
-  const renderButton = (action: CardAction, appearance = {}) =>
-    buildButton(formatCardActionLabel(action, status), toCardActionId(action), toValue(action), appearance);
-  const options = fitToMenu(others.filter((action) => !hasButton(action))).map((action) =>
-    buildOption(formatCardActionLabel(action, status), toValue(action)),
+  const recommended = actions.find((action) => action === status.recommendedAction);
+  const others = actions.filter((action) => action !== recommended);
+
+  // An override skips a safeguard, so it stays in the menu even if it is likely.
+  const [buttonActions, menuActions] = partition(
+    others,
+    (action) => likelyActions.includes(action) && !(isRequestAction(action) && isOverride(action, status)),
   );
-  const elements = compact([
-    primary && renderButton(primary, { style: 'primary' }),
-    ...others.filter(hasButton).map((action) => renderButton(action)),
-    options.length > 0 && { type: 'overflow' as const, action_id: 'card.menu', options },
-  ]);
+
+  const elements: ActionsBlock['elements'] = [];
+  if (recommended !== undefined) elements.push(renderButton(recommended, status, { style: 'primary' }));
+  for (const action of buttonActions) elements.push(renderButton(action, status));
+
+  const options = fitToMenu(menuActions).map((action) =>
+    buildOption(formatCardActionLabel(action, status), encodeAction(action, status)),
+  );
+  if (options.length > 0) elements.push({ type: 'overflow', action_id: 'card.menu', options });
+
   // A fixed block ID keeps an open menu open when the card is edited.
   return { type: 'actions', block_id: 'card.row', elements };
+}
+
+function renderButton(
+  action: CardAction,
+  status: RequestStatus,
+  appearance: Pick<Button, 'style'> = {},
+): Button {
+  const label = formatCardActionLabel(action, status);
+  return buildButton(label, toCardActionId(action), encodeAction(action, status), appearance);
+}
+
+/** Encodes the value of a button or menu item. An action that changes nothing, such as Details, has no version token. */
+function encodeAction(action: CardAction, status: RequestStatus): string {
+  const offer = status.actions.find(({ kind }) => kind === action);
+  return encodeButtonValue({ action, id: status.id, versionToken: offer?.versionToken ?? '' });
 }
 
 /** Lists the actions in the order of the buttons after the green one, and of the menu. */
@@ -92,17 +110,21 @@ function listCardActions(status: RequestStatus): CardAction[] {
 function listLikelyActions(status: RequestStatus): readonly CardAction[] {
   const { phase, pause, endedAt, hasTask, activeMigrationIndex } = status;
   if (endedAt !== undefined) return ['request-again', 'close-follow-ups', 'summary'];
+
   const stall = findActiveStall(status);
   if (stall !== undefined) return PROBLEMS[stall.code].likely;
+
   if (phase === 'awaiting-approval') return ['approve', 'reject'];
   if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];
   if (phase === 'needs-attention') return ['retry-blocked'];
   if (phase === 'scheduled') return ['retry-blocked', 'pause', hasTask ? 'task' : 'cancel'];
-  return activeMigrationIndex === undefined && !hasTask
-    ? ['retry-blocked', 'cancel']
-    : ['retry-blocked', 'task'];
+
+  // Cancel has a button only while there is neither an active migration nor a task to view.
+  const isIdle = activeMigrationIndex === undefined && !hasTask;
+  return ['retry-blocked', isIdle ? 'cancel' : 'task'];
 }
 
+/** Drops as many of the {@link DROPPABLE_ACTIONS} as it takes for the rest to fit in the menu. */
 function fitToMenu(actions: readonly CardAction[]): CardAction[] {
   const excess = Math.max(0, actions.length - MAX_MENU_ITEMS);
   const dropped = DROPPABLE_ACTIONS.filter((action) => actions.includes(action)).slice(0, excess);

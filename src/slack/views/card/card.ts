@@ -1,6 +1,7 @@
 /** A request's card: the headline, labeled facts, one next step, the buttons, and then everything else. */
 
 import type { KnownBlock, SectionBlock } from '@slack/types';
+import { uniqBy } from 'es-toolkit';
 import type { RequestSpec } from '../../../domain/events/events.ts';
 import { isRoutine } from '../../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
@@ -97,10 +98,12 @@ const MAX_REASON_LENGTH = 150;
 /** Limits the lines above the buttons, and also those below them. */
 const TEXT_LIMIT = { maxBlocks: 10 };
 
+/** Renders a request's card. {@link describeRequest} chooses what it says, and this lays that out. */
 export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
   const { subtitle, fields = [], lines = [], remarks = [], notes = [] } = describeRequest(view);
   const icon = getStatusIcon(view.status);
   const headline = formatHeadline(view);
+
   const blocks: KnownBlock[] = [
     buildSection(compact([`${icon} *${headline}*`, subtitle]).join('\n')),
     ...renderFields(fields),
@@ -113,8 +116,8 @@ export function renderCard(view: RequestView, options: CardOptions = {}): Messag
   return { text: `${icon} ${toNotificationText(headline)}`, blocks };
 }
 
-/** Chores stay off a card that is running, or that has something more urgent to say. */
-function showsChores(status: RequestStatus): boolean {
+/** Whether an open request's card lists its follow-ups. It does not while it runs, or has something more urgent to say. */
+function hasRoomForFollowUps(status: RequestStatus): boolean {
   return (
     status.phase !== 'running' &&
     status.problems.length === 0 &&
@@ -128,6 +131,7 @@ function renderFields(fields: readonly Field[]): SectionBlock[] {
   return [{ type: 'section', fields: fields.map(([label, value]) => buildMrkdwn(`*${label}*\n${value}`)) }];
 }
 
+/** Chooses what the card says below its headline. */
 function describeRequest(view: RequestView): CardBody {
   const { status } = view;
   if (status.endedAt !== undefined && findHeadlineProblem(status) === undefined) return describeEnded(view);
@@ -140,19 +144,23 @@ function describeRequest(view: RequestView): CardBody {
   };
 }
 
+/** Describes the one thing that matters most: a problem, the approval, an urgent follow-up, a pause, or the progress. */
 function describeMigrations(view: RequestView): CardBody {
   const { status } = view;
   const problem = findHeadlineProblem(status);
   if (problem !== undefined) return describeProblem(problem, view);
   if (status.phase === 'awaiting-approval') return describeApproval(view);
 
+  // An urgent follow-up takes the place of the progress. It replaces a pause only if two OCPs manage a cluster.
   const isUrgent = status.severity === 'critical' || listUrgentFollowUps(status).length > 0;
   if (isUrgent && (status.phase !== 'paused' || status.clusters.some(isManagedTwice))) {
     return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatOpenNotes(view)] };
   }
+
   return status.phase === 'paused' ? describePause(view) : describeProgress(view);
 }
 
+/** Describes the problem in the headline: its clusters, what is wrong and the next step. The rest goes below the buttons. */
 function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
@@ -168,17 +176,23 @@ function describeProblem(problem: Problem, view: RequestView): CardBody {
   };
 }
 
-/** Lists the Database and Managed by fields. `unmanagedText` replaces the plain `No OCP`. */
+/**
+ * Lists the Database and Managed by fields, or none if Moveout watches none of these clusters.
+ *
+ * @param unmanagedText Replaces the plain `No OCP`.
+ */
 function listFacts(clusters: readonly ClusterStatus[], unmanagedText?: string): Field[] {
   if (!clusters.some(isWatchedCluster)) return [];
+
   const formatManager = (cluster: ClusterStatus) =>
-    (isUnmanaged(cluster) && unmanagedText) || formatManagement(cluster);
+    isUnmanaged(cluster) && unmanagedText !== undefined ? unmanagedText : formatManagement(cluster);
   return [
     ['Database', formatPerCluster(clusters, formatDatabase)],
     ['Managed by', formatPerCluster(clusters, formatManager)],
   ];
 }
 
+/** Describes a request that awaits approval: why it was made, when it starts, and what it will do. */
 function describeApproval(view: RequestView): CardBody {
   const { spec, status } = view;
   const warnings = formatWarnings(view);
@@ -186,6 +200,7 @@ function describeApproval(view: RequestView): CardBody {
     status.startsAt === undefined
       ? formatStart(view, 'As soon as approved', 'After the approval')
       : formatStart(view, formatTime(status.startsAt, view));
+
   return {
     subtitle: `> ${escapeText(spec.reason, MAX_REASON_LENGTH)}`,
     // A phone stacks fields and gives each label its own line, so these facts are lines.
@@ -205,10 +220,13 @@ function describeApproval(view: RequestView): CardBody {
   };
 }
 
-/** Counts the hosts. Their names are in Details. */
+/** Counts the hosts that are deleted and those that stay, each once even if clusters share it. Details has their names. */
 function formatHostCounts({ migrations, source }: RequestSpec): string {
   const countHosts = (list: 'hostsToDelete' | 'retainedHosts') =>
-    new Set(migrations.flat().flatMap((cluster) => cluster[list].map(({ id }) => id))).size;
+    uniqBy(
+      migrations.flat().flatMap((cluster) => cluster[list]),
+      ({ id }) => id,
+    ).length;
   const deleted = countHosts('hostsToDelete');
   const retained = countHosts('retainedHosts');
 
@@ -231,18 +249,25 @@ function formatMigrationOrder({ spec }: RequestView): string {
   return `*In this order:* ${joinItems(names)}`;
 }
 
+/** Describes a request that is running or waiting, with no problem in its headline. */
 function describeProgress(view: RequestView): CardBody {
   const { status } = view;
   const notes = [...formatFollowUpSteps(view), ...formatOpenNotes(view)];
+
+  // While Moveout waits for the requester to move OBProxies out, the card says how to do that.
   if (status.proxyWait !== undefined) {
     return {
       lines: formatMoveOutRequest(view),
       notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...notes],
     };
   }
+
+  // Several migrations are only counted. The thread has their steps.
   if (hasSeveralMigrations(status)) {
     return { lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`], notes };
   }
+
+  // A single migration shows its step. Its cluster is unmanaged on the way, so the card says what that means.
   const unmanagedText =
     status.target === undefined ? 'No OCP: no monitoring or backups' : 'No OCP until the takeover finishes';
   return {
@@ -252,6 +277,7 @@ function describeProgress(view: RequestView): CardBody {
   };
 }
 
+/** Describes a pause. If a rollback or a hand-off has caused it, the facts are about that migration's clusters alone. */
 function describePause(view: RequestView): CardBody {
   const { status } = view;
   const setback = listMigrationClusters(status, findSetbackIndex(status));
@@ -268,17 +294,20 @@ function describePause(view: RequestView): CardBody {
 function formatOpenNotes(view: RequestView): TextParts {
   const { status } = view;
   const mainProblem = findHeadlineProblem(status);
-  const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
+  const otherProblems = status.problems.filter(
+    (problem) => problem !== mainProblem && problem.state !== 'blocked',
+  );
+
   return [
-    ...others.map((problem) => formatOtherProblem(problem, view)),
+    ...otherProblems.map((problem) => formatOtherProblem(problem, view)),
     formatUpcomingPause(view),
     ...formatClusterNotes(view),
     formatClosure(view),
-    ...(showsChores(status) ? formatTopFollowUps(view, formatTasks) : []),
+    ...(hasRoomForFollowUps(status) ? formatTopFollowUps(view, formatTasks) : []),
   ];
 }
 
-/** The next step is in the problem's own alert, so that the card has only one. */
+/** Mentions a problem that is not in the headline. Its next step is left to its alert, so that the card has only one. */
 function formatOtherProblem(problem: Problem, view: RequestView): string {
   const names = formatClusters(listMigrationClusters(view.status, problem.migrationIndex));
   const icon = getStatusIcon({ ...view.status, severity: getProblemSeverity(problem, view.status) });
@@ -289,15 +318,25 @@ function formatTasks(view: RequestView, followUps: RequestStatus['followUps']): 
   return groupFollowUps(followUps).map((group) => formatFollowUpItem(group, view));
 }
 
+/**
+ * Formats the few follow-ups that the card has room for.
+ *
+ * @param format Words them with their instructions. It is not used if those are left to the thread's checklist.
+ */
 function formatTopFollowUps(view: RequestView, format: typeof formatTasks = formatFollowUpSteps): TextParts {
   const { status } = view;
-  const candidates =
-    listPlacementFollowUps(status).length > 0 ? listPressingFollowUps(status) : status.followUps;
+
+  // While a cluster is not in the right OCP, or not only there, the routine follow-ups are left out.
+  const hasMisplacedCluster = listPlacementFollowUps(status).length > 0;
+  const candidates = hasMisplacedCluster ? listPressingFollowUps(status) : status.followUps;
+
+  // Applications depend on the OBProxies, so their follow-ups are shown even beyond the limit.
   const shown = groupFollowUps(candidates)
     .filter(([followUp], index) => index < MAX_CARD_FOLLOW_UPS || isAboutProxy(followUp))
     .flat();
 
-  // A page sends its reader to the card, which must then say what to do.
+  // The instructions are usually left to the checklist. But someone who is paged opens the card, which must
+  // then say what to do.
   const isPaging = status.severity === 'critical' || status.unapprovedResults.length > 0;
   if (needsChecklist(status) && !isPaging) return formatFollowUpBriefs(view, shown);
 
@@ -307,8 +346,11 @@ function formatTopFollowUps(view: RequestView, format: typeof formatTasks = form
   ];
 }
 
+/** Describes an ended request: its open follow-ups, and remarks on how it went. */
 function describeEnded(view: RequestView): CardBody {
+  // A decision that closes follow-ups has a reason in `detail` if it was an override.
   const overrides = view.status.decisions.filter(({ followUps, detail }) => followUps && detail);
+
   return {
     ...describeOpenWork(view),
     remarks: [
@@ -334,25 +376,30 @@ function describeOpenWork(view: RequestView): CardBody {
   };
 }
 
+/** Formats the card's small print. Until the approval, it says what is still needed and when the request expires. */
 function formatFooter(view: RequestView, { notice }: CardOptions): string {
   const { spec, status } = view;
-  const { approval, approvedBy, id } = status;
-  const approvers = approvedBy.length > 0 && `Approved by ${joinItems(approvedBy.map(formatMention))}`;
-  if (approval === undefined) {
+  const { approval: pendingApproval, approvedBy, id } = status;
+  const hasApprovers = approvedBy.length > 0;
+  const approvers = hasApprovers && `Approved by ${joinItems(approvedBy.map(formatMention))}`;
+
+  if (pendingApproval !== undefined) {
+    const missing = formatCount(pendingApproval.missing, hasApprovers ? 'more approval' : 'approval');
     return compact([
-      escapeText(spec.reason, 100),
-      `Requested by ${formatMention(spec.requester)}`,
       approvers,
-      status.endedAt && `Ended ${formatFullTime(status.endedAt, view)}`,
+      spec.requiredApprovals > 1 && `Needs ${missing}`,
+      `Expires ${formatTime(pendingApproval.expiresAt, view)}`,
+      notice && escapeText(notice, 300),
       id,
     ]).join(' · ');
   }
+
+  // Afterward, the card's body no longer has the reason and the requester, so they move here.
   return compact([
+    escapeText(spec.reason, 100),
+    `Requested by ${formatMention(spec.requester)}`,
     approvers,
-    spec.requiredApprovals > 1 &&
-      `Needs ${formatCount(approval.missing, approvers ? 'more approval' : 'approval')}`,
-    `Expires ${formatTime(approval.expiresAt, view)}`,
-    notice && escapeText(notice, 300),
+    status.endedAt && `Ended ${formatFullTime(status.endedAt, view)}`,
     id,
   ]).join(' · ');
 }

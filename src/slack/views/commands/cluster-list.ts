@@ -46,6 +46,7 @@ export function renderClusterList(overview: Overview, query = ''): MessageConten
   const blocks = [renderHeader('Clusters'), ...renderProgress(overview), ...renderAttentionSummary(requests)];
   if (query === '') blocks.push(...renderUnmanagedClusters(requests));
 
+  // Each OCP is one group, with an equal share of the message.
   const groups = groupBy(listMatchingClusters(listings, query), ({ ocp }) => ocp);
   for (const clusters of groups) {
     const [{ ocp }] = clusters;
@@ -60,6 +61,7 @@ export function renderClusterList(overview: Overview, query = ''): MessageConten
     );
   }
 
+  // An OCP that could not be read may have clusters, so this is said only if all have responded.
   if (groups.length === 0 && listings.every((listing) => 'clusters' in listing)) {
     blocks.push(buildSection('No OCP lists any clusters.'));
   }
@@ -91,7 +93,7 @@ function sortProblemsFirst(clusters: readonly ClusterSummary[]): ClusterSummary[
   return sortBy(byName, ({ status }) => (status === 'RUNNING' ? 1 : 0));
 }
 
-/** Most clusters are running primaries, so only the exceptions are labeled. */
+/** Builds a cluster's line. Most clusters are running primaries, so only the exceptions are labeled. */
 function buildClusterEntry(cluster: ClusterSummary, requests: readonly ListedRequest[]): OverviewEntry {
   const name = formatCode(getClusterKey(cluster));
   const parts = compact([
@@ -101,7 +103,7 @@ function buildClusterEntry(cluster: ClusterSummary, requests: readonly ListedReq
     cluster.type !== 'PRIMARY' && formatOcpConstant(cluster.type),
     !hasStableStatus(cluster) && 'cannot be requested now',
     looksLikeMetadataCluster(cluster) && "not counted, may store OCP's own data",
-    // A link on each line would leave room for only a fraction of the clusters.
+    // The request's ID is not linked, because the URLs would leave room for only a fraction of the clusters.
     findPendingRequest(cluster, requests)?.status.id,
   ]);
   return { line: parts.join(' · ') };

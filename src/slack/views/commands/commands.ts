@@ -41,31 +41,36 @@ export function renderAmbiguousStatus(query: string, requests: readonly ListedRe
 
 /** Renders a private copy of a card. A batch's card may omit the cluster that `query` names, so that comes first. */
 export function renderRequestStatus(request: ListedRequest, query: string): MessageContent {
-  const {
-    spec: { migrations },
-    status,
-    cardLink,
-  } = request;
-  const keys = migrations
-    .flat()
-    .filter((cluster) => matchesClusterName(query, cluster))
-    .map(getClusterKey);
-  const affected = status.problems.flatMap((problem) => describeProblemClusters(problem, status));
-  // The card already shows the clusters of the main problem.
+  const { cardLink } = request;
+  const clusterSections = buildSections(formatQueriedClusters(request, query), { maxBlocks: 1 });
+  const { text, blocks } = renderCard(request, { isPrivate: true });
+  const link = cardLink && buildSection(formatLink(cardLink, 'Open this request in the channel'));
+  return { text, blocks: compact([...clusterSections, ...blocks, link]) };
+}
+
+/** Formats the phase and the facts of the clusters that `query` names, unless the card shows them anyway. */
+function formatQueriedClusters({ spec, status }: ListedRequest, query: string): string[] {
+  const { migrations } = spec;
+
+  // The card shows the clusters of a request's only migration, and those of the problem in its headline.
+  if (migrations.length <= 1) return [];
   const shownIndex = findHeadlineProblem(status)?.migrationIndex;
-  const lines = status.clusters
-    .filter(
-      ({ key, migrationIndex }) =>
-        migrations.length > 1 && keys.includes(key) && migrationIndex !== shownIndex,
-    )
-    .map((cluster) => affected.find(({ key }) => key === cluster.key) ?? cluster)
+  const queriedKeys = migrations
+    .flat()
+    .filter((clusterSpec) => matchesClusterName(query, clusterSpec))
+    .map(getClusterKey);
+  const omittedClusters = status.clusters.filter(
+    ({ key, migrationIndex }) => queriedKeys.includes(key) && migrationIndex !== shownIndex,
+  );
+
+  // A cluster with a problem gets the same facts as in the alert about that problem.
+  const problemClusters = status.problems.flatMap((problem) => describeProblemClusters(problem, status));
+  return omittedClusters
+    .map((cluster) => problemClusters.find(({ key }) => key === cluster.key) ?? cluster)
     .flatMap((cluster) => [
       `${formatClusters([cluster])}: *${formatClusterPhase(cluster, status)}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
       ...formatFactLines([cluster]),
     ]);
-  const { text, blocks } = renderCard(request, { isPrivate: true });
-  const link = cardLink && buildSection(formatLink(cardLink, 'Open this request in the channel'));
-  return { text, blocks: compact([...buildSections(lines, { maxBlocks: 1 }), ...blocks, link]) };
 }
 
 const MAX_REQUESTS_WITH_BUTTONS = 10;
@@ -75,6 +80,8 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
   if (requests.length === 0) {
     return buildMessage('Moveout found no open requests. To select clusters for a new one, run `/moveout`.');
   }
+
+  // Only the most urgent requests get buttons. Each row needs its own block ID, because Slack rejects duplicates.
   const sorted = sortByUrgency(requests);
   const controls = sorted
     .slice(0, MAX_REQUESTS_WITH_BUTTONS)
@@ -83,6 +90,7 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
       { ...renderCardButtons(request.status, true), block_id: `request.${index}` },
     ]);
   const others = sorted.slice(MAX_REQUESTS_WITH_BUTTONS).map((request) => formatListLine(request));
+
   const text = "This command changed nothing. Use a request's buttons or its ⋯ menu.";
   return {
     text,
@@ -113,19 +121,22 @@ export function renderDoctorReport(results: readonly CheckResult[], denial?: str
   const { failed, warnings, passed, skipped } = groupResults(results);
   const formatResult = (icon: string, { name, message }: CheckResult) =>
     `${icon} *${name}*${message === undefined ? '' : `: ${escapeText(message, 2_000)}`}`;
-  const [headline = `${PHASE_ICONS.completed} Moveout found no problems.`, ...problems] = [
+
+  // The first failure or warning is the headline.
+  const problems = [
     ...failed.map((result) => formatResult(SEVERITY_ICONS.error, result)),
     ...warnings.map((result) => formatResult(SEVERITY_ICONS.warning, result)),
   ];
+  const headline = problems[0] ?? `${PHASE_ICONS.completed} Moveout found no problems.`;
+  const lines = [...problems.slice(1), ...passed.map((result) => formatResult('✓', result))];
+
   const unchecked = compact([
     ...skipped.map(({ name }) => name),
     denial && `Everything outside Slack. ${denial}`,
   ]);
-  return buildMessage(headline, [
-    ...problems,
-    ...passed.map((result) => formatResult('✓', result)),
-    ...(unchecked.length === 0 ? [] : [`Not checked: ${unchecked.join(', ')}`]),
-  ]);
+  if (unchecked.length > 0) lines.push(`Not checked: ${unchecked.join(', ')}`);
+
+  return buildMessage(headline, lines);
 }
 
 export function renderHelp(): MessageContent {

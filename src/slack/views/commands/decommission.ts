@@ -13,6 +13,13 @@ import { type GroupLimit, renderGroup, renderHeader, renderProgress } from './ov
 import { type DecommissionReport, listRemainingEntries } from './remaining-entries.ts';
 import type { ListedRequest } from './request-list.ts';
 
+/** Whether an OCP can be shut down, in words. `detail` may be empty. */
+interface VerdictText {
+  readonly icon: string;
+  readonly headline: string;
+  readonly detail: string;
+}
+
 /** Nothing that is left is ever omitted. There is at most one entry of each kind, and it names only a few items. */
 const NO_LIMIT: GroupLimit = { entries: Number.POSITIVE_INFINITY, characters: Number.POSITIVE_INFINITY };
 
@@ -67,16 +74,14 @@ export function renderMissingVerdict(
   };
 }
 
-function describeVerdict({
-  ocp,
-  verdict,
-  remaining,
-  strayClusters,
-  hasSkippedRecords,
-  isArbitrationUnknown,
-}: DecommissionReport) {
+/** Words the verdict. Only an OCP with nothing left and nothing in doubt gets the icon for success. */
+function describeVerdict(report: DecommissionReport): VerdictText {
+  const { ocp, verdict, remaining, strayClusters, hasSkippedRecords, isArbitrationUnknown } = report;
+
+  // Each of these texts is empty if there are no such clusters.
   const names = formatNames(remaining.clusters.map(getClusterKey));
   const doubts = formatStrayClusters(strayClusters);
+
   if (verdict === 'no') {
     return {
       icon: SEVERITY_ICONS.warning,
@@ -84,6 +89,7 @@ function describeVerdict({
       detail: compact([doubts && STRAY_ADVICE, hasSkippedRecords && RESTORE_ADVICE]).join(' '),
     };
   }
+
   if (verdict === 'check-clusters') {
     return {
       icon: SEVERITY_ICONS.warning,
@@ -94,6 +100,7 @@ function describeVerdict({
       ]).join(' '),
     };
   }
+
   if (verdict === 'one-cluster-left') {
     return {
       icon: SEVERITY_ICONS.warning,
@@ -101,14 +108,16 @@ function describeVerdict({
       detail: `Confirm that ${names} stores OCP ${ocp}'s own data. If it does not, migrate ${names} first.`,
     };
   }
+
   const detail = 'It manages no clusters or OBProxies.';
-  return isArbitrationUnknown
-    ? {
-        icon: SEVERITY_ICONS.warning,
-        headline: `OCP ${ocp} can be shut down if it has no arbitration service`,
-        detail,
-      }
-    : { icon: PHASE_ICONS.completed, headline: `OCP ${ocp} can be shut down`, detail };
+  if (isArbitrationUnknown) {
+    return {
+      icon: SEVERITY_ICONS.warning,
+      headline: `OCP ${ocp} can be shut down if it has no arbitration service`,
+      detail,
+    };
+  }
+  return { icon: PHASE_ICONS.completed, headline: `OCP ${ocp} can be shut down`, detail };
 }
 
 const RESTORE_ADVICE =
@@ -116,7 +125,7 @@ const RESTORE_ADVICE =
 const STRAY_ADVICE =
   'Check in the consoles that each such cluster is in exactly one OCP, unless it was retired.';
 
-/** Returns an empty string if there are none. */
+/** Formats a clause about the clusters that no OCP lists, or that two do. It is empty if there are none. */
 function formatStrayClusters(clusters: DecommissionReport['strayClusters']): string {
   const clauses = groupBy(clusters, ({ ocps }) => ocps).map((group) => {
     const names = joinItems(group.map(({ key }) => formatPlainName(key)));

@@ -55,6 +55,8 @@ function isUrgent(followUp: FollowUp, status: RequestStatus): boolean {
 export function buildUrgentEntry(followUps: SameKindFollowUps, request: ListedRequest): OverviewEntry {
   const line = formatFollowUpLine(followUps, request.status);
   const [{ kind }] = followUps;
+
+  // Where a wrong step would do harm, the entry warns against it. The warning stays even if the entry does not fit.
   if (kind === 'unmanaged' || kind === 'managed-twice') {
     return { line, request, details: [DELETE_WARNING], fallbackWarning: DELETE_WARNING };
   }

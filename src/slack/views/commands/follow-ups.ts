@@ -1,6 +1,7 @@
 /** The open follow-ups in lists, and the button that closes them. */
 
 import type { Button, KnownBlock } from '@slack/types';
+import { uniq } from 'es-toolkit';
 import { FOLLOW_UP_KINDS } from '../../../domain/events/follow-up-ref.ts';
 import type { RequestStatus } from '../../../domain/status/status.ts';
 import { listAffectedClusters, listMisplacedClusters } from '../../../domain/status/status.ts';
@@ -20,18 +21,19 @@ const MAX_REQUESTS_WITH_BUTTON = 6;
 
 /** Renders the open follow-ups of these requests, the most urgent first. */
 export function renderFollowUps(requests: readonly ListedRequest[]): KnownBlock[] {
+  // FOLLOW_UP_KINDS begins with the most urgent kind, so a request ranks by its earliest one.
   const sorted = sortBy(requests, ({ status }) =>
     Math.min(...status.followUps.map(({ kind }) => FOLLOW_UP_KINDS.indexOf(kind))),
   );
-  return [
-    ...sorted
-      .slice(0, MAX_REQUESTS_WITH_BUTTON)
-      .flatMap((request) => [
-        ...buildSections(formatEntry(request), { maxBlocks: 2 }),
-        ...buildButtonRow([renderCloseButton(request.status)]),
-      ]),
-    ...buildSections(sorted.slice(MAX_REQUESTS_WITH_BUTTON).flatMap(formatEntry), { maxBlocks: 5 }),
-  ];
+
+  const blocks: KnownBlock[] = [];
+  for (const request of sorted.slice(0, MAX_REQUESTS_WITH_BUTTON)) {
+    blocks.push(...buildSections(formatEntry(request), { maxBlocks: 2 }));
+    blocks.push(...buildButtonRow([renderCloseButton(request.status)]));
+  }
+
+  const remainingLines = sorted.slice(MAX_REQUESTS_WITH_BUTTON).flatMap(formatEntry);
+  return [...blocks, ...buildSections(remainingLines, { maxBlocks: 5 })];
 }
 
 /** Formats a request's follow-ups under a heading that names the worst one. */
@@ -39,14 +41,17 @@ function formatEntry(request: ListedRequest): string[] {
   const { status, cardLink } = request;
   const [worst] = status.followUps;
   if (worst === undefined) return [];
+
+  // The entry is only as fresh as its oldest check. Times in ISO 8601 sort as text.
   const clusters = listAffectedClusters(status, status.followUps);
-  const [oldest] = clusters.flatMap(({ checkedAt }) => checkedAt ?? []).sort();
+  const [oldestCheck] = clusters.flatMap(({ checkedAt }) => checkedAt ?? []).sort();
   const heading = compact([
     getFollowUpIcon(status),
     `*Follow-up: ${formatFollowUpState(worst, status)}*`,
-    oldest && `· Last checked ${formatTime(oldest, request)}`,
+    oldestCheck && `· Last checked ${formatTime(oldestCheck, request)}`,
     `· ${formatLink(cardLink, status.id)}`,
   ]);
+
   return compact([
     heading.join(' '),
     formatManualOwner(listMisplacedClusters(status), request),
@@ -57,12 +62,12 @@ function formatEntry(request: ListedRequest): string[] {
 /** Renders Close Follow-Ups. If the status shows the follow-ups of only one cluster, so does the modal. */
 export function renderCloseButton(status: RequestStatus): Button {
   const action = 'close-follow-ups';
-  const [first, ...others] = new Set(status.followUps.map(({ cluster }) => cluster));
+  const clusterKeys = uniq(status.followUps.map(({ cluster }) => cluster));
   const value = encodeButtonValue({
     action,
     id: status.id,
     versionToken: '',
-    cluster: others.length === 0 ? first : undefined,
+    cluster: clusterKeys.length === 1 ? clusterKeys[0] : undefined,
   });
   return buildButton(formatActionLabel(action, status), toCardActionId(action), value);
 }

@@ -1,6 +1,7 @@
 /** Sorts the open requests and follow-ups into the groups of an overview. */
 
 import type { Button, KnownBlock } from '@slack/types';
+import { partition } from 'es-toolkit';
 import type { ActionKind } from '../../../domain/events/events.ts';
 import { listProblemActions } from '../../../domain/status/advice.ts';
 import { findHeadlineProblem, getFollowUpSeverity, SEVERITY_RANK } from '../../../domain/status/severity.ts';
@@ -36,7 +37,8 @@ const ROUTINE_LIMIT: GroupLimit = { entries: 5, characters: 1_200 };
 const OVERFLOW_HINT = 'Run `/moveout status` with an ID to see that request.';
 
 /**
- * Builds the entries of these requests.
+ * Builds the entries of these requests, and sorts them into what needs attention, what is under way, and the
+ * follow-ups that can wait. A request can have entries in several groups.
  *
  * @param approvableIds The requests that the reader may approve. Defaults to all of them.
  */
@@ -45,9 +47,9 @@ export function collectOpenWork(
   approvableIds?: readonly string[],
 ): OpenWork {
   const open = requests.filter(({ status }) => status.endedAt === undefined);
-  const troubled = open.filter(({ status }) => status.problems.length > 0);
-  const calm = open.filter((request) => !troubled.includes(request));
+  const [troubled, calm] = partition(open, ({ status }) => status.problems.length > 0);
 
+  // A request without a problem may still wait for a person: to move an OBProxy out, to approve, or to resume.
   const awaitsReader = ({ status }: ListedRequest) =>
     status.phase === 'awaiting-approval' && (approvableIds?.includes(status.id) ?? true);
   const needingAction = [
@@ -55,6 +57,8 @@ export function collectOpenWork(
     ...calm.filter(awaitsReader),
     ...calm.filter(({ status }) => status.phase === 'paused'),
   ];
+
+  // This order decides between entries of the same severity. Even an ended request can have urgent follow-ups.
   const attention = [
     ...troubled.map(buildRequestEntry),
     ...requests.flatMap(listUrgentEntries),
@@ -112,6 +116,7 @@ function listUrgentEntries(request: ListedRequest): AttentionEntry[] {
   }));
 }
 
+/** Builds the entry of an open request: its headline, its other problems, and the button for the headline, if any. */
 function buildRequestEntry(request: ListedRequest): AttentionEntry {
   const { status } = request;
   const warning = status.proxyWait === undefined ? undefined : RESTART_RULE;
@@ -144,6 +149,7 @@ function buildProgressEntry(request: ListedRequest): OverviewEntry {
   return { ...entry, line: `${entry.line} · ${formatProgressCount(status)}` };
 }
 
+/** Renders the button that acts on a request's headline; `undefined` if the request offers none. */
 function renderActionButton(status: RequestStatus): Button | undefined {
   const action = findHeadlineAction(status);
   const offer = status.actions.find(({ kind }) => kind === action);

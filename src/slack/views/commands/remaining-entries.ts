@@ -1,6 +1,7 @@
 /** The entries that say what is left in an OCP. */
 
 import type { Button } from '@slack/types';
+import { partition, uniq } from 'es-toolkit';
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../../domain/cluster/metadata.ts';
 import type { DecommissionAssessment } from '../../../domain/inventory/decommission.ts';
@@ -29,15 +30,17 @@ const MAX_NAMES = 3;
  * @param selectAllButton Opens the picker with the eligible clusters. It is given a label that counts them.
  */
 export function listRemainingEntries(report: DecommissionReport, selectAllButton: Button): OverviewEntry[] {
-  const suspected = report.remaining.clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
+  const metadataKeys = report.remaining.clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
   const entries: OverviewEntry[] = [
     ...formatPreparations(report).map((line) => ({ line })),
     ...listClusterEntries(report, selectAllButton),
-    ...formatProxySteps(report, suspected).map((line) => ({ line })),
+    ...formatProxySteps(report, metadataKeys).map((line) => ({ line })),
   ];
-  if (suspected.length > 0) {
+
+  // Moveout can only guess which cluster stores the OCP's own data, so someone must confirm it.
+  if (metadataKeys.length > 0) {
     entries.push({
-      line: `${formatNames(suspected, MAX_NAMES)} may store OCP ${report.ocp}'s own data, and ${selectPlural(suspected.length, 'is', 'are')} not counted. Ask that OCP's administrator. Only the cluster with that data must stay.`,
+      line: `${formatNames(metadataKeys, MAX_NAMES)} may store OCP ${report.ocp}'s own data, and ${selectPlural(metadataKeys.length, 'is', 'are')} not counted. Ask that OCP's administrator. Only the cluster with that data must stay.`,
     });
   }
   return entries;
@@ -46,6 +49,9 @@ export function listRemainingEntries(report: DecommissionReport, selectAllButton
 /** Separates the clusters that are in a request, those that can be requested, and the rest. */
 function listClusterEntries(report: DecommissionReport, selectAllButton: Button): OverviewEntry[] {
   const { remaining, eligibleKeys, unsettledRequests } = report;
+
+  // A cluster that is not eligible is either in a request already, or not ready for one. `requestLinks` has a link
+  // for each cluster, so its length counts clusters. A suspected metadata cluster has an entry of its own.
   const requestLinks: string[] = [];
   const unreadyKeys: string[] = [];
   for (const cluster of remaining.clusters) {
@@ -63,7 +69,7 @@ function listClusterEntries(report: DecommissionReport, selectAllButton: Button)
   const entries: OverviewEntry[] = [];
   if (requestLinks.length > 0) {
     entries.push({
-      line: `${formatSubject(requestLinks.length)} in ${joinItems([...new Set(requestLinks)], MAX_NAMES)}.`,
+      line: `${formatSubject(requestLinks.length)} in ${joinItems(uniq(requestLinks), MAX_NAMES)}.`,
     });
   }
   if (eligibleKeys.length > 0) {
@@ -106,13 +112,17 @@ function formatPreparations(report: DecommissionReport): string[] {
   ]);
 }
 
-/** Formats the steps for the remaining OBProxies. `suspected` has the keys of the suspected metadata clusters. */
-function formatProxySteps({ ocp, remaining }: DecommissionReport, suspected: readonly string[]): string[] {
-  const keys = remaining.clusters.map(getClusterKey);
-  const ofMetadata = remaining.proxies.filter(({ serves }) => serves.some((key) => suspected.includes(key)));
-  const others = remaining.proxies.filter((proxy) => !ofMetadata.includes(proxy));
+/** Formats the steps for the remaining OBProxies. `metadataKeys` are those of the suspected metadata clusters. */
+function formatProxySteps({ ocp, remaining }: DecommissionReport, metadataKeys: readonly string[]): string[] {
+  // The OCP itself may depend on an OBProxy that serves its metadata cluster, so that one gets its own advice.
+  const [ofMetadata, others] = partition(remaining.proxies, ({ serves }) =>
+    serves.some((key) => metadataKeys.includes(key)),
+  );
+
+  // Any other OBProxy is ready to move only once it is known to serve no cluster that is still in this OCP.
+  const remainingKeys = remaining.clusters.map(getClusterKey);
   const unknown = others.filter(({ areLinksUnknown }) => areLinksUnknown);
-  const inUse = others.filter(({ serves }) => serves.some((key) => keys.includes(key)));
+  const inUse = others.filter(({ serves }) => serves.some((key) => remainingKeys.includes(key)));
   const ready = others.filter((proxy) => !unknown.includes(proxy) && !inUse.includes(proxy));
 
   return compact([

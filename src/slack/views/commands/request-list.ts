@@ -42,9 +42,13 @@ export function describeRequest(
   clusterKey?: string,
 ): { readonly headline: string; readonly byline: string } {
   const { status, spec } = request;
+
+  // If the given cluster's migration has ended, its result and its end stand in for the request's.
   const cluster = status.clusters.find(({ key }) => key === clusterKey);
   const result = cluster && formatClusterResult(cluster, status);
-  const endedAt = (result === undefined ? undefined : cluster?.endedAt) ?? status.endedAt;
+  const clusterEndedAt = result === undefined ? undefined : cluster?.endedAt;
+  const endedAt = clusterEndedAt ?? status.endedAt;
+
   const byline = compact([
     endedAt !== undefined && formatTime(endedAt, request),
     `Requested by ${formatMention(spec.requester)}`,
@@ -52,7 +56,7 @@ export function describeRequest(
   return { headline: result ?? `${getStatusIcon(status)} ${formatHeadline(request)}`, byline };
 }
 
-/** Returns `undefined` if the cluster's migration has not ended. */
+/** Formats how a cluster's migration ended, and where the cluster is now; `undefined` if it has not ended. */
 function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): string | undefined {
   const icons: Partial<Record<ClusterStatus['phase'], string>> = {
     migrated: PHASE_ICONS.completed,
@@ -63,12 +67,12 @@ function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): str
   };
   const resultIcon = icons[cluster.phase];
   if (resultIcon === undefined) return undefined;
-  const icon = getFollowUpIcon(
-    status,
-    status.followUps.filter((followUp) => followUp.cluster === cluster.key),
-  );
+
+  // The icon of an open follow-up replaces that of the result, so that a cluster without backups does not look done.
+  const followUps = status.followUps.filter((followUp) => followUp.cluster === cluster.key);
+  const icon = getFollowUpIcon(status, followUps) ?? resultIcon;
   return compact([
-    `${icon ?? resultIcon} ${formatCode(cluster.key)} ${formatClusterPhase(cluster, status)}`,
+    `${icon} ${formatCode(cluster.key)} ${formatClusterPhase(cluster, status)}`,
     isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,
   ]).join(' · ');
 }
@@ -88,9 +92,11 @@ function formatMainProblem(request: ListedRequest): string[] {
   return [...formatFactLines(clusters), `*Problem:* ${problem}`, nextStep];
 }
 
+/** Formats one line that counts the finished clusters and names the active and blocked ones, if there is more than one. */
 function formatProgress({ status }: RequestView): string[] {
   const { phase, progress } = status;
   if (phase === 'awaiting-approval' || progress.total === 1) return [];
+
   const active = listClustersInPhase(
     status,
     'moving-out',

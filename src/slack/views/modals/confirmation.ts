@@ -1,6 +1,7 @@
 /** The confirmation modals behind a card's buttons. Each says what its button does, and what that risks. */
 
 import type { KnownBlock } from '@slack/types';
+import { uniq } from 'es-toolkit';
 import type { ActionKind } from '../../../domain/events/events.ts';
 import { choosesDestination } from '../../../domain/migration/migration.ts';
 import { listRivalOcps } from '../../../domain/status/recovery-status.ts';
@@ -57,35 +58,39 @@ export function renderConfirmation(
   view: RequestView,
   unreachableOcps: readonly string[] = [],
 ): KnownBlock[] {
-  const ocpsInDoubt = [...new Set([...unreachableOcps, ...listRivalOcps(kind, view.status)])];
+  // The warnings that another OCP may manage the clusters come before the description of the action.
+  const ocpsInDoubt = uniq([...unreachableOcps, ...listRivalOcps(kind, view.status)]);
+  const continuesAfterExternalMove =
+    (kind === 'retry' || choosesDestination(kind)) &&
+    findActiveStall(view.status)?.code === 'moved-externally';
   const paragraphs = compact([
     ocpsInDoubt.length > 0 && formatUnreachableWarning(ocpsInDoubt, view),
-    (kind === 'retry' || choosesDestination(kind)) &&
-      findActiveStall(view.status)?.code === 'moved-externally' &&
+    continuesAfterExternalMove &&
       '⚠️ *Continue only if you know that no other OCP manages the cluster.* Moveout cannot see an OCP that is not in its settings.',
     ...DESCRIPTIONS[kind](view, unreachableOcps),
     INTERRUPTIONS.includes(kind) && formatRestartWarning(view),
   ]);
-  const blocks = buildSections(
-    paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`)),
-    { maxBlocks: 20 },
-  );
+
+  // An empty line separates the paragraphs.
+  const lines = paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`));
+  const blocks: KnownBlock[] = buildSections(lines, { maxBlocks: 20 });
+
+  // Two actions also have an input.
   if (kind === 'skip-backups' && listWaitingClusters(view.status).length > 0) {
-    return [
-      ...blocks,
+    blocks.push(
       buildCheckbox(
         { id: REST_BLOCK_ID, label: 'Remaining clusters', optional: true },
         'Also continue if their backups fail',
       ),
-    ];
+    );
   }
-  if (kind !== 'reject') return blocks;
-  return [
-    ...blocks,
-    buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', multiline: true, max_length: 500 }),
-  ];
+  if (kind === 'reject') {
+    blocks.push(buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', multiline: true, max_length: 500 }));
+  }
+  return blocks;
 }
 
+/** The paragraphs that describe each action. */
 const DESCRIPTIONS: Readonly<
   Record<ActionKind, (view: RequestView, unreachableOcps: readonly string[]) => TextParts>
 > = {
@@ -117,13 +122,16 @@ const DESCRIPTIONS: Readonly<
   'close-follow-ups': (view) => [formatChecklistLines(view, formatFollowUpParagraph).join('\n').trimStart()],
 };
 
-function formatUnreachableWarning(ocps: readonly string[], { status }: RequestView): string {
-  const idleTarget = ocps.find(
-    (ocp) => ocp === status.target && !status.recovery?.possibleManagers.includes(ocp),
+/** Warns that OCPs without a clear answer may manage the clusters, and says what to make sure of before continuing. */
+function formatUnreachableWarning(ocpNames: readonly string[], { status }: RequestView): string {
+  // If nothing suggests that the target has the clusters, only a takeover in its console can have put them there.
+  const idleTarget = ocpNames.find(
+    (ocpName) => ocpName === status.target && !status.recovery?.possibleManagers.includes(ocpName),
   );
-  const possibleManagers = ocps.filter((ocp) => ocp !== idleTarget);
+  const possibleManagers = ocpNames.filter((ocpName) => ocpName !== idleTarget);
+
   return compact([
-    `⚠️ *Two OCPs could end up managing ${formatClusters(listActiveClusters(status))}*, because Moveout gets no clear answer from ${formatOcps(ocps)}.`,
+    `⚠️ *Two OCPs could end up managing ${formatClusters(listActiveClusters(status))}*, because Moveout gets no clear answer from ${formatOcps(ocpNames)}.`,
     possibleManagers.length > 0 &&
       `Ask whoever runs ${formatOcps(possibleManagers)}. Continue only if they confirm that their OCP does not manage the cluster, or that they will release it as soon as their OCP is back.`,
     idleTarget && `Do not continue if someone has started a takeover in OCP ${idleTarget}'s console.`,
@@ -136,25 +144,28 @@ function formatStaying(clusters: readonly ClusterStatus[], source: string): stri
   return selectPlural(clusters.length, `${names} stays in OCP ${source}.`, `${names} stay in OCP ${source}.`);
 }
 
+/** Says that the clusters that have not started will wait for Resume; `undefined` if there are none. */
 function formatQueuePause(status: RequestStatus): string | undefined {
   const waiting = listWaitingClusters(status);
   if (waiting.length === 0) return undefined;
   return `${formatClusters(waiting)} will wait in OCP ${status.source} until someone resumes the request.`;
 }
 
+/** Describes what an approver agrees to: the clusters and the reason, the facts, and then the warnings. */
 function describeApproval(view: RequestView): TextParts {
   const { spec, status } = view;
   const { source, target, clusters } = status;
-  // An approver must be able to read every name.
+
+  // An approver must be able to read every name, so the list is not shortened.
   const names = formatClusters(clusters, clusters.length);
-  const missingAfterThis = (status.approval?.missing ?? 1) - 1;
-  const immediateStart =
-    missingAfterThis > 0
-      ? formatStart(view, `After ${formatCount(missingAfterThis, 'more approval')}`)
-      : formatStart(view, 'As soon as you approve', 'After your approval');
+  const goal =
+    target === undefined
+      ? `Move ${names} out of OCP ${source}.`
+      : `Migrate ${names} from OCP ${source} to OCP ${target}.`;
+
   const hostCount = spec.migrations.flat().flatMap(({ hostsToDelete }) => hostsToDelete).length;
   const facts = compact([
-    `*Starts:* ${status.startsAt === undefined ? immediateStart : formatStart(view, formatTime(status.startsAt, view))}`,
+    `*Starts:* ${formatStartAfterApproval(view)}`,
     formatExpectedDuration(view),
     `*Impact:* ${formatImpact(spec)}`,
     formatProxyPlan(spec),
@@ -165,10 +176,9 @@ function describeApproval(view: RequestView): TextParts {
       ? `*Passwords:* ${formatMention(spec.requester)} confirmed the export. Moveout cannot verify it.`
       : `*Passwords:* ${formatMention(spec.requester)} receives them in an encrypted file.`,
   ]);
+
   return [
-    target === undefined
-      ? `Move ${names} out of OCP ${source}.\n> ${escapeText(spec.reason, 600)}`
-      : `Migrate ${names} from OCP ${source} to OCP ${target}.\n> ${escapeText(spec.reason, 600)}`,
+    `${goal}\n> ${escapeText(spec.reason, 600)}`,
     facts.join('\n'),
     status.isCanaryPending && CANARY_NOTICE,
     ...formatWarnings(view),
@@ -176,6 +186,18 @@ function describeApproval(view: RequestView): TextParts {
   ];
 }
 
+/** Says when the request starts if the reader approves it. */
+function formatStartAfterApproval(view: RequestView): string {
+  const { startsAt, approval } = view.status;
+  if (startsAt !== undefined) return formatStart(view, formatTime(startsAt, view));
+
+  const missingAfterThis = approval === undefined ? 0 : approval.missing - 1;
+  if (missingAfterThis > 0)
+    return formatStart(view, `After ${formatCount(missingAfterThis, 'more approval')}`);
+  return formatStart(view, 'As soon as you approve', 'After your approval');
+}
+
+/** Describes Resume: which clusters follow, and when. After downtime, it first warns of a missed cancellation. */
 function describeResume(view: RequestView): TextParts {
   const { status, spec } = view;
   const queued = listClustersInPhase(status, 'queued');
@@ -184,6 +206,7 @@ function describeResume(view: RequestView): TextParts {
     status.startsAt === undefined
       ? formatStart(view, 'starts now', 'starts later')
       : `is scheduled for ${formatTime(status.startsAt, view)}`;
+
   return [
     status.pause?.reason === 'downtime' &&
       `⚠️ Moveout may have missed a cancellation. Read the thread or ask ${formatMention(spec.requester)} before you resume.`,
@@ -213,7 +236,9 @@ function describeResend(view: RequestView): TextParts {
 }
 
 function formatActiveHosts(hosts: readonly string[], { spec, status }: RequestView): string {
-  return formatHosts(hosts, spec.migrations[status.activeMigrationIndex ?? -1]);
+  const index = status.activeMigrationIndex;
+  const clusterSpecs = index === undefined ? [] : spec.migrations[index];
+  return formatHosts(hosts, clusterSpecs);
 }
 
 function describeTakeOverAnyway(view: RequestView): TextParts {
@@ -236,7 +261,7 @@ function describeRetry(view: RequestView): TextParts {
 function describeSkip(view: RequestView): TextParts {
   const { status } = view;
   const { skippableSubtasks: subtasks = [], operation } = status.recovery ?? {};
-  const hosts = [...new Set(subtasks.flatMap(({ host }) => host ?? []))];
+  const hosts = uniq(subtasks.flatMap(({ host }) => host ?? []));
   const subject = hosts.length === 0 ? 'its host' : formatActiveHosts(hosts, view);
   return [
     `OCP ${operation?.ocp ?? status.source} skips ${joinItems(subtasks.map(formatSubtaskName))}, and the migration of ${formatClusters(listActiveClusters(status))} continues.`,
@@ -244,26 +269,38 @@ function describeSkip(view: RequestView): TextParts {
   ];
 }
 
+/** Describes Roll Back: how the clusters return to the source, and what becomes of their backups and of a takeover. */
 function describeRollBack(view: RequestView, unreachableOcps: readonly string[]): TextParts {
   const { status } = view;
   const { source } = status;
   const active = listActiveClusters(status);
-  const unsavedBackups = active.flatMap(({ label, strategies }) =>
-    strategies.flatMap(({ scope, summary }) =>
-      summary === undefined ? formatBackupScope(label, scope) : [],
-    ),
-  );
   const names = formatClusters(active);
+
+  // A cluster that has left needs a takeover by the source, which by then has deleted its backup strategies.
+  // Moveout cannot recreate those whose settings it could not read.
+  const hasLeftSource = active.some(isUnmanaged);
+  const unsavedBackups = active.flatMap(({ label, strategies }) =>
+    strategies
+      .filter(({ summary }) => summary === undefined)
+      .map(({ scope }) => formatBackupScope(label, scope)),
+  );
+
+  // A takeover task is undone first, unless its OCP does not respond.
   const operation = status.recovery?.operation;
+  const takeoverTaskLink =
+    operation?.kind === 'takeover' &&
+    operation.taskId !== undefined &&
+    !unreachableOcps.includes(operation.ocp)
+      ? formatTaskLink({ ...operation, id: operation.taskId }, view)
+      : undefined;
+
   return [
-    active.some(isUnmanaged)
+    hasLeftSource
       ? `OCP ${source} takes over ${names} again, without stopping the database. Monitoring resumes, and Moveout recreates the backup strategies or tells you which to set up.`
       : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
-    operation?.kind === 'takeover' &&
-      operation.taskId !== undefined &&
-      !unreachableOcps.includes(operation.ocp) &&
-      `Moveout first rolls back ${formatTaskLink({ ...operation, id: operation.taskId }, view)}. If OCP does not allow that, Moveout aborts the task. An abort cannot be undone, and leaves an old record there with the status Taking Over.`,
-    active.some(isUnmanaged) &&
+    takeoverTaskLink !== undefined &&
+      `Moveout first rolls back ${takeoverTaskLink}. If OCP does not allow that, Moveout aborts the task. An abort cannot be undone, and leaves an old record there with the status Taking Over.`,
+    hasLeftSource &&
       unsavedBackups.length > 0 &&
       `You must check the backups of ${joinItems(unsavedBackups)} manually, because Moveout could not read their settings.`,
     formatConnectionTest(active, view, 'Afterward, open'),
@@ -271,6 +308,7 @@ function describeRollBack(view: RequestView, unreachableOcps: readonly string[])
   ];
 }
 
+/** Describes continuing as approved: to the target or, if the request has none, just out of the source. */
 function describeRollForward({ status }: RequestView): TextParts {
   const { source, target, recovery } = status;
   const names = formatClusters(listActiveClusters(status));
@@ -280,6 +318,7 @@ function describeRollForward({ status }: RequestView): TextParts {
       '⚠️ *Monitoring stops until the takeover. Backups stay off until someone sets them up again.*',
     ];
   }
+
   return [
     `Moveout continues migrating ${names} to OCP ${target}, as approved.`,
     recovery?.operation?.ocp === source &&
@@ -287,43 +326,62 @@ function describeRollForward({ status }: RequestView): TextParts {
   ];
 }
 
+/**
+ * Lists, in order, what an operator must do in the consoles to finish the active migration.
+ *
+ * @param awaitingTakeover Its clusters that no OCP other than the source is known to manage.
+ */
 function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterStatus[]): string[] {
   const { status } = view;
-  const { source, recovery } = status;
+  const { source, target } = status;
   const active = listActiveClusters(status);
-  const backupStep = `Set up any missing backups of ${formatClusters(active)}. A takeover does not restore them.`;
-  const managedTwice = active.filter(isManagedTwice);
-  const inSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
-  // A primary and its standbys must end up in the same OCP.
-  const elsewhere = active.filter(({ management }) => management.kind === 'elsewhere');
+  const operation = status.recovery?.operation;
+  const steps: string[] = [];
 
-  const destination =
-    elsewhere.length > 0
-      ? `the OCP that manages ${formatClusters(elsewhere)}`
-      : formatOcpLink(status.target, view);
-  const operation = recovery?.operation;
-  return compact([
-    ...(managedTwice.length > 0 ? listReleaseSteps(compact([source, status.target]), view) : []),
-    managedTwice.length === 0 &&
-      operation?.taskId !== undefined &&
-      `Make sure that ${formatTaskLink({ ...operation, id: operation.taskId }, view)} finishes.`,
-    inSource.length > 0 &&
-      `If ${formatOcpLink(source, view)} still lists ${formatClusters(inSource)}, click Migrate Cluster there.`,
-    awaitingTakeover.length > 0 &&
+  // If two OCPs manage a cluster, one of them must release it. Otherwise, the task that was started must finish.
+  if (active.some(isManagedTwice)) {
+    steps.push(...listReleaseSteps(compact([source, target]), view));
+  } else if (operation?.taskId !== undefined) {
+    steps.push(`Make sure that ${formatTaskLink({ ...operation, id: operation.taskId }, view)} finishes.`);
+  }
+
+  // A cluster that is not known to be unmanaged may still need its move-out.
+  const maybeInSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
+  if (maybeInSource.length > 0) {
+    steps.push(
+      `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}, click Migrate Cluster there.`,
+    );
+  }
+
+  // A primary and its standbys must end up in the same OCP. If one of them has gone elsewhere, the others follow it.
+  if (awaitingTakeover.length > 0) {
+    const elsewhere = active.filter(({ management }) => management.kind === 'elsewhere');
+    const destination =
+      elsewhere.length > 0
+        ? `the OCP that manages ${formatClusters(elsewhere)}`
+        : formatOcpLink(target, view);
+    steps.push(
       `If no OCP lists ${formatClusters(awaitingTakeover)}, open Clusters in ${destination} and click Take over Cluster.`,
-    backupStep,
-  ]);
+    );
+  }
+
+  steps.push(`Set up any missing backups of ${formatClusters(active)}. A takeover does not restore them.`);
+  return steps;
 }
 
+/** Describes a hand-off: the steps that are left to the operator, and what is at risk until they are done. */
 function describeHandOff(view: RequestView): TextParts {
   const { status } = view;
   const active = listActiveClusters(status);
   const names = formatClusters(active);
+
+  // A cluster counts as taken over once any OCP other than the source manages it.
   const isTakenOver = ({ management }: ClusterStatus) =>
     management.kind === 'elsewhere' ||
-    (management.kind === 'managed' && management.ocps.some((ocp) => ocp !== status.source));
+    (management.kind === 'managed' && management.ocps.some((ocpName) => ocpName !== status.source));
   const awaitingTakeover = active.filter((cluster) => !isTakenOver(cluster));
   const steps = listHandOffSteps(view, awaitingTakeover);
+
   return [
     `Moveout stops migrating ${names}. You must finish in the OCP consoles:\n${formatSteps(steps)}`,
     DELETE_WARNING,

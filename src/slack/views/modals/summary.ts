@@ -19,10 +19,15 @@ import { formatRequestRecord } from './details.ts';
 export function formatSummary(view: RequestView): string[] {
   const { spec, status } = view;
   const { startedAt, endedAt, closed, clusters, phase } = status;
+
+  // The approvals are left out here, because the request's record at the top has them.
   const decisions = status.decisions
     .filter(({ action }) => action !== 'approve')
     .map((decision) => `${formatFullTime(decision.at, view)}: ${formatDecision(decision, view)}`);
+
   const followUps = formatSummaryFollowUps({ ...view, hasFullDates: true });
+  const hasFollowUps = followUps.length > 0;
+
   return compact([
     ...formatRequestRecord(view),
     startedAt && `Started on ${formatFullTime(startedAt, view)}`,
@@ -33,7 +38,8 @@ export function formatSummary(view: RequestView): string[] {
       ...formatSkippedClusters(spec),
     ]),
     ...formatSection('Decisions', decisions),
-    followUps.length > 0 ? '\n*Open follow-ups*' : phase === 'completed' && '\nNo follow-ups are open.',
+    hasFollowUps && '\n*Open follow-ups*',
+    !hasFollowUps && phase === 'completed' && '\nNo follow-ups are open.',
     ...followUps,
     ...formatAdviceLines(view),
     ...formatSection(`Backup strategies, as last read in OCP ${spec.source}`, formatAllStrategies(view)),
@@ -62,6 +68,7 @@ function formatSection(title: string, items: readonly string[]): string[] {
   return items.length === 0 ? [] : [`\n*${title}*`, ...items.map((item) => `• ${item}`)];
 }
 
+/** Formats a cluster's result, how long it was unmanaged, where it is now, and its credential file. */
 function formatCluster(cluster: ClusterStatus, view: RequestView): string {
   const { key, phase, endedAt, reason } = cluster;
   const result = `${formatCode(key)}: ${formatClusterPhase(cluster, view.status)}`;
@@ -76,13 +83,15 @@ function formatCluster(cluster: ClusterStatus, view: RequestView): string {
   ]).join(' · ');
 }
 
+/** Says since when a cluster is unmanaged, or for how long it was; `undefined` if neither is known. */
 function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {
   const { phase, moveOutSentAt, managedAgainAt, management } = cluster;
   const hasArrived = phase === 'migrated' || phase === 'rolled-back';
   if (!hasArrived && management.kind === 'unmanaged') {
     return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
   }
-  // Moveout learns only afterward that a cluster has left or arrived.
+
+  // The duration is an upper bound, because Moveout learns only afterward that a cluster has left or arrived.
   return (
     moveOutSentAt && managedAgainAt && `Unmanaged for at most ${formatElapsed(moveOutSentAt, managedAgainAt)}`
   );

@@ -13,10 +13,13 @@ export function formatDailyReminder(view: RequestView, mentions: string): Reply 
   const [worst] = followUps;
   const headline = worst && toNotificationText(formatFollowUpState(worst, view.status));
   const notification = compact([getFollowUpIcon(view.status), mentions, `Reminder: ${headline}.`]).join(' ');
+
+  // The reminder suggests closing the follow-ups only if one of them can be closed without an override.
+  const isAnyClosable = followUps.some((followUp) => !needsReason(followUp, view.spec));
   const text = compact([
     notification,
     ...formatFollowUpSteps(view, followUps, getFollowUpSeverity(view.status)),
-    !followUps.every((followUp) => needsReason(followUp, view.spec)) &&
+    isAnyClosable &&
       `Afterward, click ${formatButtonReference('close-follow-ups', view.status)} on the card or in \`/moveout status\`.`,
   ]).join('\n');
   return { text, notification, topic: { kind: 'daily-reminder' } };

@@ -23,23 +23,29 @@ export function formatProgressMessage(view: RequestView, indexes: readonly numbe
   };
 }
 
-/** A request with only one migration keeps its steps after the end. */
+/** Formats one migration: its steps while it is under way, and the result of each cluster afterward. */
 function formatMigration(view: RequestView, index: number): string[] {
   const { status } = view;
   const clusters = listMigrationClusters(status, index);
   const icon = getActiveIcon(view, index);
+
   // A quote sets the steps apart from their cluster, and keeps its margin when a line wraps.
   const steps = (status.steps[index] ?? []).map((step) => `> ${formatStep(step, icon, view)}`);
-  if (clusters[0]?.endedAt === undefined) {
+  const hasEnded = clusters[0]?.endedAt !== undefined;
+  if (!hasEnded) {
     return [`${icon} ${formatClusters(clusters)}`, ...steps, ...formatStalledStrategies(view, index)];
   }
-  return [
-    ...clusters.map((cluster) => formatResult(cluster, view)),
-    ...(status.steps.length === 1 ? steps : []),
-  ];
+
+  // A request with only one migration keeps its steps after the end.
+  const results = clusters.map((cluster) => formatResult(cluster, view));
+  const isOnlyMigration = status.steps.length === 1;
+  return isOnlyMigration ? [...results, ...steps] : results;
 }
 
-/** The source has deleted the strategies, so whoever sets them up in the console needs their settings. */
+/**
+ * Formats the former backup strategies of a migration that has stalled while recreating them. The source has
+ * deleted them, so whoever sets them up in the console needs their settings.
+ */
 function formatStalledStrategies(view: RequestView, index: number): string[] {
   const isStalled = view.status.problems.some(
     ({ code, migrationIndex }) => code === 'backups-failed' && migrationIndex === index,
@@ -53,14 +59,16 @@ function formatStalledStrategies(view: RequestView, index: number): string[] {
   );
 }
 
-function getActiveIcon({ status }: RequestView, active: number | undefined): string {
+/** Returns the icon of a migration that is under way: the severity of its stall, or else the one for running. */
+function getActiveIcon({ status }: RequestView, index: number): string {
   const stall = status.problems.find(
-    ({ migrationIndex, state }) => migrationIndex === active && state === 'stalled',
+    ({ migrationIndex, state }) => migrationIndex === index && state === 'stalled',
   );
   const severity = stall === undefined ? 'none' : getProblemSeverity(stall, status);
   return severity === 'none' ? PHASE_ICONS.running : SEVERITY_ICONS[severity];
 }
 
+/** Formats how a cluster's migration ended. Backups that are off turn any outcome into a warning. */
 function formatResult(cluster: ClusterStatus, view: RequestView): string {
   const { phase, key, label, reason, lastProblem } = cluster;
   const name = formatCode(label);
@@ -70,6 +78,7 @@ function formatResult(cluster: ClusterStatus, view: RequestView): string {
       formatFailure(reason ?? lastProblem?.failure),
     ]).join(' ');
   }
+
   const [icon, outcome] = describeOutcome(cluster, view);
   return hasBackupsOff(view.status, key)
     ? `${SEVERITY_ICONS.warning} ${name} ${outcome} · *Backups are off*`

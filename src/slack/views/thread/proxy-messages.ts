@@ -30,7 +30,7 @@ export function formatWithdrawnMoveOut(proxies: readonly ProxyStatus[]): Reply {
   return { text: `*Withdrawn.* Moveout had asked for the move-out of ${formatProxies(proxies)}.` };
 }
 
-/** Tells the requester, who may already be in the console, to stop. */
+/** Withdraws the request to move OBProxies out. It mentions the requester, who may already be in the console. */
 export function formatWithdrawal(proxies: readonly ProxyStatus[], view: RequestView): Reply {
   const { status, spec } = view;
   const prefix = `${SEVERITY_ICONS.warning} ${formatMention(spec.requester)}`;
@@ -39,6 +39,7 @@ export function formatWithdrawal(proxies: readonly ProxyStatus[], view: RequestV
     status.endedAt === undefined
       ? 'The migration is no longer about to start. If that changes, Moveout asks again.'
       : 'The request has ended.';
+
   return {
     text: compact([
       `${prefix} *${headline}*`,

@@ -8,16 +8,23 @@ import { truncateFallback } from '../../text/mrkdwn.ts';
 import { renderAlertButtons } from '../card/buttons.ts';
 import type { Reply } from './reply.ts';
 
+/** Renders a reply as a message: its text in sections and, for an alert, its buttons. */
 export function renderReply(reply: Reply): MessageContent {
   const { text, notification = text, topic, alert, isBroadcast, summaryId } = reply;
   const overflowHint = summaryId === undefined ? '' : `. Run \`/moveout history ${summaryId}\` for all.`;
   const sections = buildSections(text.split('\n'), { maxBlocks: MAX_MESSAGE_SECTIONS, overflowHint });
-  const blocks = sections.map((block, index) =>
-    index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
+
+  // The first block's ID carries the topic, so that a program can recognize the message.
+  const blocks: MessageContent['blocks'] = sections.map((section, index) =>
+    index === 0 && topic !== undefined ? { ...section, block_id: JSON.stringify(topic) } : section,
   );
+
   const buttons = alert === undefined ? [] : renderAlertButtons(alert.problem, alert.view.status);
+  blocks.push(...buttons);
+
   // Slack may leave the buttons out of the channel's copy.
-  const note =
-    isBroadcast && buttons.length > 0 ? [buildContextBlock('If you see no buttons, open the thread.')] : [];
-  return { text: truncateFallback(notification), blocks: [...blocks, ...buttons, ...note] };
+  if (isBroadcast && buttons.length > 0)
+    blocks.push(buildContextBlock('If you see no buttons, open the thread.'));
+
+  return { text: truncateFallback(notification), blocks };
 }

@@ -1,5 +1,6 @@
 /** The wording of the thread's messages about approvals, decisions, pauses and the end of a request. */
 
+import { uniq } from 'es-toolkit';
 import { includesFollowUp } from '../../../domain/follow-up/follow-up.ts';
 import { isAboutProxy, listAffectedProxies } from '../../../domain/status/proxy-status.ts';
 import {
@@ -27,7 +28,7 @@ import type { Reply } from './reply.ts';
 
 /** Mentions each of these users and groups once. */
 export function formatMentions(ids: readonly string[]): string {
-  return [...new Set(ids)].map(formatMention).join(' ');
+  return uniq(ids).map(formatMention).join(' ');
 }
 
 /** Mentions the requester, everyone who approved, and `extraUserIds`, but not the user whose click it is about. */
@@ -67,8 +68,10 @@ export function formatLatestDecision(view: RequestView): Reply | undefined {
   const { status } = view;
   const decision = status.decisions.at(-1);
   if (decision === undefined) return undefined;
+
   const sentence = formatDecision(decision, view);
   if (decision.action !== 'approve') return { text: sentence };
+
   const missing = status.approval?.missing ?? 0;
   const needed = `${formatCount(missing, 'more approval')} ${selectPlural(missing, 'is', 'are')} needed.`;
   return { text: missing > 0 ? `👍 ${sentence} ${needed}` : `👍 ${sentence}` };
@@ -81,6 +84,7 @@ export function formatScheduledStart(view: RequestView, migrationIndex: number, 
   const start = `The migration of ${names} is scheduled for ${formatTime(startsAt, view)}.`;
   const { done, total } = status.progress;
   if (done === 0) return { text: `${PHASE_ICONS.scheduled} ${start}` };
+
   const summary = `${done} of ${total} clusters ${selectPlural(done, 'is', 'are')} done, and nothing more can start for now.`;
   const report = `${PHASE_ICONS.scheduled} ${formatOperatorMentions(view)} ${summary} ${start}`;
   return { text: compact([report, formatRestartWarning(view)]).join('\n') };
@@ -122,10 +126,13 @@ export function formatPauseNotice(view: RequestView, mentions: string): Reply {
 export function formatFinalMessage(view: RequestView): Reply {
   const { status } = view;
   const { startedAt, endedAt, clusters, progress } = status;
+
+  // If a decision has ended the request, this message reports it, and does not mention the user who made it.
   const decision = status.decisions.findLast(({ at }) => at === endedAt);
+
+  // The clusters that were not migrated are named only if others were.
   const notMigrated = listClustersInPhase(status, 'not-migrated');
   const isPartial = notMigrated.length > 0 && notMigrated.length < clusters.length;
-  const misplaced = listMisplacedClusters(status);
 
   // The alert about an OBProxy in no OCP accompanies this message. It mentions everyone, and has the steps.
   const alerted = status.unapprovedResults.filter(isAboutProxy);
@@ -137,18 +144,24 @@ export function formatFinalMessage(view: RequestView): Reply {
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
     formatBackupResult(status),
     isPartial && `*Not migrated:* ${formatClusters(notMigrated)}`,
-    ...new Set(clusters.map(formatAbortedMoveOut)),
-    ...(misplaced.length === 0
-      ? []
-      : [
-          clusters.length > 1 &&
-            `*${selectPlural(misplaced.length, 'Cluster', 'Clusters')}:* ${formatClusters(misplaced)}`,
-          ...formatFactLines(misplaced),
-        ]),
+    ...uniq(clusters.map(formatAbortedMoveOut)),
+    ...formatMisplacedClusters(view),
     formatConnectionTest(listClustersInPhase(status, 'rolled-back'), view, 'To check the rollback, open'),
     formatRestartWarning(view, listAffectedProxies(status, alerted)),
     ...formatFollowUpBriefs(view, followUps),
   ]);
+}
+
+/** Formats the facts about the clusters that are not in the right OCP. They are named if the request has several. */
+function formatMisplacedClusters({ status }: RequestView): TextParts {
+  const misplaced = listMisplacedClusters(status);
+  if (misplaced.length === 0) return [];
+
+  const label = selectPlural(misplaced.length, 'Cluster', 'Clusters');
+  return [
+    status.clusters.length > 1 && `*${label}:* ${formatClusters(misplaced)}`,
+    ...formatFactLines(misplaced),
+  ];
 }
 
 /** Formats the checklist message, which is edited as its items are fixed or closed. */
