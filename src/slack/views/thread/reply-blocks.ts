@@ -23,8 +23,9 @@ export function renderReply(reply: Reply): MessageContent {
   blocks.push(...buttons);
 
   // Slack may leave the buttons out of the channel's copy.
-  if (isBroadcast && buttons.length > 0)
+  if (isBroadcast && buttons.length > 0) {
     blocks.push(buildContextBlock('If you see no buttons, open the thread.'));
+  }
 
   return { text: truncateFallback(notification), blocks };
 }

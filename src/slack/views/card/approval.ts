@@ -1,0 +1,74 @@
+/** The card of a request that awaits approval. */
+
+import { uniqBy } from 'es-toolkit';
+import type { RequestSpec } from '../../../domain/events/events.ts';
+import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
+import { formatBackupForecast } from '../../text/backups.ts';
+import { formatTime } from '../../text/dates.ts';
+import { formatImpact, formatProxyPlan, formatStart } from '../../text/facts.ts';
+import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
+import { formatCount, joinItems, selectPlural } from '../../text/lists.ts';
+import { compact, escapeText, formatCode, formatMention } from '../../text/mrkdwn.ts';
+import { formatUpcomingPause } from '../../text/pause.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import type { CardBody } from './card-body.ts';
+
+/** Keeps the approval card short. Its confirmation and Details have the whole reason. */
+const MAX_REASON_LENGTH = 150;
+
+/** Describes a request that awaits approval: why it was made, when it starts, and what it will do. */
+export function describeApproval(view: RequestView): CardBody {
+  const { spec, status } = view;
+  const warnings = formatWarnings(view);
+  const start =
+    status.startsAt === undefined
+      ? formatStart(view, 'As soon as approved', 'After the approval')
+      : formatStart(view, formatTime(status.startsAt, view));
+
+  return {
+    subtitle: `> ${escapeText(spec.reason, MAX_REASON_LENGTH)}`,
+    // A phone stacks fields and gives each label its own line, so these facts are lines.
+    lines: [
+      warnings.length === 0 ? '✓ The checks have passed.' : '✓ The checks have passed, with warnings.',
+      `*Requested by:* ${formatMention(spec.requester)}`,
+      `*Starts:* ${start}`,
+      status.clusters.length > 1 && formatMigrationOrder(view),
+      `*Impact:* ${formatImpact(spec)}`,
+      formatHostCounts(spec),
+      formatProxyPlan(spec),
+      ...formatBackupForecast(spec),
+      formatUpcomingPause(view),
+      ...formatSkippedClusters(spec),
+      ...warnings,
+    ],
+  };
+}
+
+/** Counts the hosts that are deleted and those that stay, each once even if clusters share it. Details has their names. */
+function formatHostCounts({ migrations, source }: RequestSpec): string {
+  const countHosts = (list: 'hostsToDelete' | 'retainedHosts') =>
+    uniqBy(
+      migrations.flat().flatMap((cluster) => cluster[list]),
+      ({ id }) => id,
+    ).length;
+  const deleted = countHosts('hostsToDelete');
+  const retained = countHosts('retainedHosts');
+
+  return compact([
+    `*Hosts:* Moveout deletes ${deleted === 0 ? 'no hosts' : formatCount(deleted, 'host')} from OCP ${source}'s inventory.`,
+    deleted > 0 && selectPlural(deleted, 'The server keeps running.', 'The servers keep running.'),
+    retained > 0 &&
+      `${formatCount(retained, 'host')} ${selectPlural(retained, 'stays', 'stay')} in OCP ${source}.`,
+  ]).join(' ');
+}
+
+/** Lists the clusters as they move out: in each migration, the standbys and then their primary. */
+function formatMigrationOrder({ spec }: RequestView): string {
+  const names = spec.migrations.flatMap((clusterSpecs) =>
+    clusterSpecs.map((clusterSpec, index) => {
+      const name = formatCode(getClusterLabel(spec, clusterSpec));
+      return index < clusterSpecs.length - 1 ? `${name} (standby)` : name;
+    }),
+  );
+  return `*In this order:* ${joinItems(names)}`;
+}

@@ -1,0 +1,97 @@
+/** The follow-ups on a card, and its notes about anything other than the headline. */
+
+import type { Problem } from '../../../domain/status/problem.ts';
+import { isAboutProxy } from '../../../domain/status/proxy-status.ts';
+import { findHeadlineProblem, getProblemSeverity } from '../../../domain/status/severity.ts';
+import {
+  listMigrationClusters,
+  listMisplacedClusters,
+  listPlacementFollowUps,
+  listPressingFollowUps,
+  type RequestStatus,
+} from '../../../domain/status/status.ts';
+import { formatClosure, formatClusterNotes } from '../../text/cluster-notes.ts';
+import {
+  formatFollowUpBriefs,
+  formatFollowUpItem,
+  formatFollowUpSteps,
+  groupFollowUps,
+  MAX_CARD_FOLLOW_UPS,
+  needsChecklist,
+} from '../../text/follow-ups.ts';
+import { getStatusIcon } from '../../text/icons.ts';
+import { formatClusters } from '../../text/lists.ts';
+import type { TextParts } from '../../text/mrkdwn.ts';
+import { formatUpcomingPause } from '../../text/pause.ts';
+import { formatProblem } from '../../text/problems.ts';
+import type { RequestView } from '../../text/view-context.ts';
+
+/** Formats what an open request has to say about anything other than its headline. */
+export function formatOpenNotes(view: RequestView): TextParts {
+  const { status } = view;
+  const mainProblem = findHeadlineProblem(status);
+  const otherProblems = status.problems.filter(
+    (problem) => problem !== mainProblem && problem.state !== 'blocked',
+  );
+
+  return [
+    ...otherProblems.map((problem) => formatOtherProblem(problem, view)),
+    formatUpcomingPause(view),
+    ...formatClusterNotes(view),
+    formatClosure(view),
+    ...(hasRoomForFollowUps(status) ? formatTopFollowUps(view, formatTasks) : []),
+  ];
+}
+
+/** Whether an open request's card lists its follow-ups. It does not while it runs, or has something more urgent to say. */
+function hasRoomForFollowUps(status: RequestStatus): boolean {
+  return (
+    status.phase !== 'running' &&
+    status.problems.length === 0 &&
+    !(status.phase === 'paused' && status.unapprovedResults.length > 0) &&
+    listMisplacedClusters(status).length === 0
+  );
+}
+
+/** Mentions a problem that is not in the headline. Its next step is left to its alert, so that the card has only one. */
+function formatOtherProblem(problem: Problem, view: RequestView): string {
+  const names = formatClusters(listMigrationClusters(view.status, problem.migrationIndex));
+  const icon = getStatusIcon({ ...view.status, severity: getProblemSeverity(problem, view.status) });
+  return `${icon} The migration of ${names} also has a problem. ${formatProblem(problem, view).problem}`;
+}
+
+/** Formats one item for each group of follow-ups. */
+export function formatTasks(view: RequestView, followUps: RequestStatus['followUps']): string[] {
+  return groupFollowUps(followUps).map((group) => formatFollowUpItem(group, view));
+}
+
+/**
+ * Formats the few follow-ups that the card has room for.
+ *
+ * @param format Words them with their instructions. It is not used if those are left to the thread's checklist.
+ */
+export function formatTopFollowUps(
+  view: RequestView,
+  format: typeof formatTasks = formatFollowUpSteps,
+): TextParts {
+  const { status } = view;
+
+  // While a cluster is not in the right OCP, or not only there, the routine follow-ups are left out.
+  const hasMisplacedCluster = listPlacementFollowUps(status).length > 0;
+  const candidates = hasMisplacedCluster ? listPressingFollowUps(status) : status.followUps;
+
+  // Applications depend on the OBProxies, so their follow-ups are shown even beyond the limit.
+  const shown = groupFollowUps(candidates)
+    .filter(([followUp], index) => index < MAX_CARD_FOLLOW_UPS || isAboutProxy(followUp))
+    .flat();
+
+  // The instructions are usually left to the checklist. But someone who is paged opens the card, which must
+  // then say what to do.
+  const isPaging = status.severity === 'critical' || status.unapprovedResults.length > 0;
+  if (needsChecklist(status) && !isPaging) return formatFollowUpBriefs(view, shown);
+
+  return [
+    ...format(view, shown),
+    shown.length < status.followUps.length && 'The thread lists all follow-ups.',
+  ];
+}
