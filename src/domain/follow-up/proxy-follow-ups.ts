@@ -32,8 +32,8 @@ export function deriveProxyFollowUps(request: ProxyState): FollowUp[] {
 function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | undefined {
   const check = request.proxyChecks[proxy.name];
 
-  // The source has the OBProxy. That is fine unless another OCP has it too, a cluster has left without it, or Moveout
-  // has asked for its move-out.
+  // The source has the OBProxy, which is also assumed until its first check. That is fine unless another OCP lists one
+  // of its servers too, a cluster has left without it, or Moveout has asked for its move-out and it has not left yet.
   if (check === undefined || check.isInSource) {
     const hasSecondOcp = check?.servers.some((server) => server.ocp !== request.spec.source);
     if (hasSecondOcp) return 'obproxy-mismatch';
@@ -43,13 +43,15 @@ function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | un
     // It has left and is back in the source, which is judged below like any other takeover.
   }
 
-  // Being in no OCP is normal while its clusters are on their way. It is also no alarm without a target, because an
+  // An OBProxy in no OCP works only from its cache, so a restart would cut applications off. That is expected while its
+  // clusters are on their way, and an alarm once they have stopped. Without a target, it is never an alarm, because an
   // OCP that Moveout cannot see may have taken it over.
   if (isInNoOcp(check)) {
     const isAlarming = request.spec.target !== undefined && hasStalledOrEnded(request);
     return isAlarming ? 'obproxy-unmanaged' : 'obproxy-out';
   }
 
+  // An OCP has the OBProxy, which is enough only if that takeover is complete.
   return isTakenOver(proxy, check) ? undefined : 'obproxy-mismatch';
 }
 
@@ -73,6 +75,7 @@ function hasStalledOrEnded({ migrations }: ProxyState): boolean {
 
 /** Whether one OCP runs every recorded server of an OBProxy, and manages the clusters that it serves. */
 function isTakenOver(proxy: ProxySpec, { servers, clusters }: ProxyCheck): boolean {
+  // The check has an entry for each OCP that lists one of the OBProxy's servers, or one of its clusters.
   const ocpNames = uniq(servers.map((server) => server.ocp));
   if (ocpNames.length !== 1) return false;
   const [ocpName] = ocpNames;
@@ -82,7 +85,8 @@ function isTakenOver(proxy: ProxySpec, { servers, clusters }: ProxyCheck): boole
     running.some((server) => isSameServer(server, recorded)),
   );
 
-  // A metadata cluster never moves, and a cluster outside the request that no OCP lists may have been deleted.
+  // That OCP must manage all the clusters that the OBProxy serves, with two exceptions: a metadata cluster never moves,
+  // and a cluster outside the request that no OCP lists may have been deleted.
   const listedKeys = clusters.map(({ key }) => key);
   const expectedKeys = proxy.serves
     .filter((key) => !proxy.metadataClusters.includes(key))

@@ -43,6 +43,8 @@ interface RemainingResources {
  * Lists what an OCP still manages.
  *
  * @param listed The OCP's cluster list.
+ * @param formerClusters The clusters of other OCPs and of ended requests. They show which entries are stale, and which
+ * cluster has left a host behind.
  */
 export function listRemainingResources(
   listed: readonly ClusterSummary[],
@@ -62,6 +64,7 @@ export function listRemainingResources(
   const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const hidden = difference(uniq(hostedNames), listedNames);
 
+  // A host without a cluster is traced by its address to the cluster that used to run on it, if that is known.
   const idleHosts = hosts
     .filter((host) => listHostedClusters(host).length === 0)
     .map(({ name, address }) => ({
@@ -96,13 +99,15 @@ export function findStrayClusters(
 ): StrayCluster[] {
   const strays: StrayCluster[] = [];
   for (const { request, cluster } of listRequestedClusters(ocpName, requests)) {
-    // An unfinished takeover does not manage the cluster. An entry that lacks its ID or addresses may be it, and counts.
+    // Find the OCPs that manage the cluster. One whose takeover is unfinished does not. For an entry that lacks its ID
+    // or addresses, `isSameCluster` returns `undefined`. It may be this cluster, and counts.
     const ocpNames = listed
       .filter((entry) => entry.status !== 'TAKINGOVER' && isSameCluster(cluster, entry) !== false)
       .map((entry) => entry.ocp);
     if (ocpNames.length === 1) continue;
 
-    // A user may have confirmed that an OCP that Moveout cannot see has taken the cluster over.
+    // A cluster in no OCP is fine if an OCP that Moveout cannot see has taken it over. A user confirms that by closing
+    // its `unmanaged` follow-up.
     const key = getClusterKey(cluster);
     const isTakeoverConfirmed = includesFollowUp(request.closedFollowUps, {
       kind: 'unmanaged',
@@ -140,13 +145,14 @@ export function assessDecommission(
   const { remaining, unsettledRequests, strayClusters, hasSkippedRecords } = facts;
   const { proxies, arbitration, clusters, hidden } = remaining;
 
-  // A record that cannot be read may be an open request.
+  // A request that is open or has a follow-up still needs the OCP. A stored record that cannot be read may be one.
   if (hasSkippedRecords || unsettledRequests.length > 0) return 'no';
 
   // A single cluster may be the OCP's metadata cluster, which has to stay. Everything else must go first.
   const hasOtherResources = proxies.length > 0 || arbitration.length > 0 || hidden.length > 0;
   if (hasOtherResources || clusters.length > 1) return 'no';
 
+  // If a cluster that was to leave is now in no OCP or in several, someone must look into that first.
   if (strayClusters.length > 0) return 'check-clusters';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }

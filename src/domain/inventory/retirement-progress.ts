@@ -39,6 +39,7 @@ export function countRetirementProgress(
   const isReadable = listings.some((listing) => listing.ocp === ocpName && 'clusters' in listing);
   if (!isReadable) return { kind: 'unknown', ocp: ocpName };
 
+  // The total consists of the clusters that are still there and can move, and of those that have departed.
   const listed = listManagedClusters(listings);
   const remaining = listed.filter((cluster) => cluster.ocp === ocpName && !isStaleRecord(cluster, listed));
   const movable = remaining.filter((cluster) => !looksLikeMetadataCluster(cluster));
@@ -50,7 +51,8 @@ export function countRetirementProgress(
   const departed: Departure[] = [];
   for (const departure of departures) {
     const counted = [...remaining, ...departed.map(({ cluster }) => cluster)];
-    // An entry without an ID or addresses may be this cluster, which must not be counted twice.
+    // A departure is skipped if the OCP still lists its cluster, or a newer request has counted it. For an entry
+    // without an ID or addresses, `isSameCluster` returns `undefined`. It may be this cluster, so that is skipped too.
     const mayBeCounted = counted.some((other) => isSameCluster(departure.cluster, other) !== false);
     if (!mayBeCounted) {
       departed.push(departure);

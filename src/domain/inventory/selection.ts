@@ -46,9 +46,10 @@ export function groupWithStandbys(
   chosen: readonly ClusterSummary[],
   listed: readonly ClusterSummary[],
 ): ClusterGroups {
+  // A standby takes no other cluster along.
   const listStandbys = ({ type, standbys }: ClusterSummary) => {
     const keys = type === 'STANDBY' ? [] : standbys.map(getClusterKey);
-    // After a failover, two primaries may list each other as standbys.
+    // After a failover, two primaries may list each other as standbys. Neither then moves with the other.
     return listed.filter((cluster) => keys.includes(getClusterKey(cluster)) && cluster.type !== 'PRIMARY');
   };
 
@@ -113,7 +114,8 @@ export function orderMigrations(
   const clusterKeysByProxy = proxies.map(({ serves }) => serves);
   const smallestFirst = sortByHostCount(migrations, clusterKeysByHost);
 
-  // The canary moves to the front. A standby's OBProxy does not count, because the source does not retain its address.
+  // The canary moves to the front. After a primary's move-out, its OBProxies find it through an address that the source
+  // retains, and the canary should test that. The source retains none for a standby, so its OBProxy does not count.
   const servedKeys = clusterKeysByProxy.flat();
   const canary = smallestFirst.find((migration) => {
     if (firstKey !== undefined) return containsAnyCluster(migration, [firstKey]);

@@ -24,6 +24,7 @@ export function findNextDeadline(
   now: Date,
   approvalTtlMs: number,
 ): Deadline | undefined {
+  // A request that was rejected or canceled, or has already expired, starts nothing more and so has no deadline.
   if (request.closed !== undefined) return undefined;
   const expiry: LifecycleEvent = { type: 'closed', outcome: 'expired' };
 

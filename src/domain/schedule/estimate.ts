@@ -55,6 +55,7 @@ export function estimateSchedule(
   const remaining = sortBy(migrations.filter(isUnfinished), (migration) => (isInProgress(migration) ? 0 : 1));
   if (remaining.length === 0) return undefined;
 
+  // The start depends on when the request was approved, but not on who approved it.
   const assumedApprovals = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
   const medianMs = getMedianDurationMs(migrations);
 
@@ -77,7 +78,8 @@ export function estimateSchedule(
       currentNight.clusters += clusterCount;
     }
 
-    // A migration that takes longer than expected must not move the end into the past.
+    // A migration is expected to take as long as the request's earlier ones, or else a guessed time for each cluster.
+    // One that is already overdue must not move the end into the past.
     const durationMs = medianMs ?? clusterCount * GUESSED_CLUSTER_MS;
     end = maxDate(end, new Date(start.getTime() + durationMs));
     totalMs += durationMs;

@@ -32,7 +32,10 @@ function keepsToOffPeak(start: StartPolicy, calendar: Calendar): boolean {
   return start.kind === 'off-peak' || (start.kind === 'at' && isOffPeak(calendar, new Date(start.at)));
 }
 
-/** Returns until when a migration that is due now can still start: for two hours, unless its permitted hours end sooner. */
+/**
+ * Returns until when a migration that is due now can still start: for two hours, unless a freeze begins sooner. A
+ * nightly one, which keeps to the off-peak hours, must also start while more than 30 minutes of those are left.
+ */
 export function getLatestStartTime(
   { spec }: Pick<MigrationRequest, 'spec'>,
   now: Date,
@@ -44,6 +47,7 @@ export function getLatestStartTime(
   const minRemainingMs = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
 
   // The search reaches beyond the two hours by the time that must be left of a night, which is subtracted again below.
+  // The migration is due, so the first permitted window is the current one.
   const within = { from: now, to: new Date(now.getTime() + MAX_START_DELAY_MS + minRemainingMs) };
   const [currentWindow = within] = isNightly
     ? listOffPeakRanges(calendar, within)
@@ -83,8 +87,8 @@ export function getStartTime(constraints: StartConstraints, since: Date, now: Da
     const startTime = maxDate(from, since);
     if (to.getTime() - startTime.getTime() <= minRemainingMs) continue;
 
-    // The start may be in the past, for example because Moveout was down. Only the time in which the migration was
-    // allowed to start counts toward its delay.
+    // The start may be in the past, for example because Moveout was down. It is missed if it is more than two hours
+    // late, counting only the time within this window. The window is over if too little of it is left now.
     const delayMs = Math.min(now.getTime(), to.getTime()) - startTime.getTime();
     const isMissed = delayMs > MAX_START_DELAY_MS;
     const isOver = to.getTime() - now.getTime() <= minRemainingMs;
@@ -105,11 +109,13 @@ export function getNextStartTime(
   now: Date,
   configuredCalendar: Calendar,
 ): Date | 'never' {
-  // After the clock was set back, stored times may be in the future. They must not delay the migration.
+  // The last approval counts, and `since` is when the migration's turn came. After the clock was set back, these stored
+  // times may be in the future. They must not delay the migration.
   const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));
   const approvedAt = clampToNow(approvals.at(-1)?.at ?? since);
 
-  // An approval that comes too long after a fixed start time does not start a migration.
+  // A migration may start at most two hours late, so it never does if the approval comes later than that after a fixed
+  // start time.
   const { start } = spec;
   const isApprovedTooLate =
     start.kind === 'at' && approvedAt.getTime() >= Date.parse(start.at) + MAX_START_DELAY_MS;

@@ -34,7 +34,8 @@ export function describeProblemClusters(
   { migrationIndex, code }: Problem,
   status: RequestStatus,
 ): ClusterStatus[] {
-  // An OCP that fell silent may have finished a takeover. While a move-out is still open, none has been sent.
+  // An OCP in doubt may have the clusters, but is silent, so it may have finished a takeover unseen. While a move-out
+  // is still open, none has been sent. These recovery facts describe only the active migration.
   const { ocpsInDoubt = [], operation } = status.recovery ?? {};
   const isActive = migrationIndex === status.activeMigrationIndex;
   const maySilentOcpHaveThem = isActive && operation?.kind !== 'move-out' && ocpsInDoubt.length > 0;

@@ -25,7 +25,8 @@ export function listManualSteps({ spec, migrations, decisions }: MigrationReques
   const succeeded = migrations.filter(hasSucceeded);
   const steps: ManualStep[] = [];
 
-  // Only a cluster that has left the source for good is now apart from the other clusters on its hosts.
+  // A `shared-host` warning names another cluster on the same host, which should be migrated too. That applies only
+  // once the request's own cluster has left the source for good.
   const neighbors = succeeded
     .flatMap(({ clusterSpecs }) => clusterSpecs)
     .flatMap(({ warnings }) => warnings)
@@ -55,8 +56,9 @@ function listHostSteps(
   hasTarget: boolean,
   decisions: readonly Decision[],
 ): ManualStep[] {
-  // Remaining hosts were approved for deletion, but are still there. Retained ones were never to be deleted, so without
-  // a target, the advice to delete includes only those that were retained because Moveout could not check their use.
+  // Remaining hosts were approved for deletion, but are still there. Retained ones were never to be deleted. With a
+  // target, both OCPs now list all of these, and the advice is to retain them. Without one, the advice is to delete
+  // them, so it includes a retained host only if Moveout kept it because it could not check what else runs there.
   const remaining = succeeded.flatMap(({ history }) => history.remainingHosts);
   const retained = succeeded.flatMap(hasTarget ? listRetainedHosts : listHostsOfUnknownUse);
   const hosts = sortUniqueNames([...remaining, ...retained]);

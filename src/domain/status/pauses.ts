@@ -28,6 +28,8 @@ export function derivePauses(request: MigrationRequest): Pause[] {
 function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
   const { at: since, by, migration: migrationIndex, downSince } = cause;
   if (cause.isUnapproved) return { reason: 'unapproved-result', since };
+
+  // The request was approved before an upgrade, when Moveout still started the first backups. Users must do that now.
   if (cause.hasManualFirstBackups) return { reason: 'manual-first-backups', since };
 
   // The end of a migration pauses the request if it was the canary, or if it did not succeed.

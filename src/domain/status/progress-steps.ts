@@ -56,6 +56,7 @@ export function listProgressSteps(
   { task }: MigrationObservation,
 ): ProgressStep[] {
   const { history, outcome, operation, stallReason } = migration;
+  // A pending migration gets its `startedAt` when it passes the preflight checks, and shows its steps from then on.
   const isQueuedOrBlocked =
     isPending(migration) && (history.startedAt === undefined || stallReason !== undefined);
   if (isQueuedOrBlocked || outcome === 'not-migrated') return [];
@@ -97,8 +98,11 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
   }
 
-  // If an operator went on without the source, Moveout never learns what became of the steps there.
+  // The steps in the source come next. They are left out if an operator went on without the source during the move-out,
+  // because Moveout never learns what became of them.
   if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));
+
+  // Without a target, no takeover follows.
   if (destination === 'none') return results;
 
   const hasArrived = outcome === 'migrated' || isEveryClusterIn('target', knownLocations);
@@ -117,10 +121,12 @@ function listPreparationResults(
   migration: Migration,
 ): ProgressStepState[] {
   const { startedAt, credentialFiles } = migration.history;
+  // The preparation lasts until Moveout's first move-out. `startedAt` is set when the preflight checks pass.
   const isPreparing = migration.outcome === undefined && needsPreparation(migration);
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
 
-  // Every cluster that has yet to move out needs its own file, unless the requester exports them in the console.
+  // Every cluster that has yet to move out needs its own file, unless the requester exports them in the console. The
+  // step is done once a file has been delivered, and the preparation waits for no further one.
   if (!exportedInConsole) {
     const hasAnyFile = Object.keys(credentialFiles).length > 0;
     const hasFile = (clusterSpec: ClusterSpec) => getClusterKey(clusterSpec) in credentialFiles;
@@ -135,15 +141,19 @@ function listPreparationResults(
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
 function listSourceResults(migration: Migration): ProgressStepState[] {
   const { clusters, knownLocations, operation, clusterSpecs, hostDeletion, history, stallReason } = migration;
+  // `departed` also has the clusters that have returned since, so the recorded location must be checked too.
   const hasMovedOut = clusters.every(
     (key) => history.departed.includes(key) && knownLocations[key] !== 'source',
   );
   const moveOut: ProgressStepState = { kind: 'move-out', isDone: hasMovedOut };
 
-  // Someone has taken a cluster over in a console, and no event shows that it has left the source.
+  // A migration can succeed without a recorded move-out, if someone has moved a cluster in the consoles. Moveout then
+  // knows nothing about these steps.
   if (hasSucceeded(migration) && !hasMovedOut) return [];
 
-  // The host deletion is over once no cluster waits for it, or the migration has gone on to a later step.
+  // The host deletion follows the move-out, and is not over while the migration is stalled on it. Otherwise, it is over
+  // once every cluster is cleared or already in the target, or the migration has gone on to a takeover or has
+  // succeeded.
   const areHostsCleared = clusters.every(
     (key) => key in hostDeletion.cleared || knownLocations[key] === 'target',
   );

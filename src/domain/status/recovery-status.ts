@@ -44,6 +44,7 @@ export function deriveRecoveryStatus(
     possibleManagers,
     ocpsInDoubt,
     skippableSubtasks: listSkippableSubtasks(migration),
+    // Take Over Anyway would leave these hosts in the source.
     undeletedHosts: history.stall?.hosts ?? [],
   };
   if (operation.kind === 'none') return recovery;
@@ -69,18 +70,21 @@ function findDoubts(
   // The migration's index is only copied into the problem, and is not needed here.
   const stall = stallReason === undefined ? undefined : describeLastStall(spec, migration, 0);
 
-  // An OCP may have the clusters if Moveout has not seen the end of an operation there, or has seen it with them.
+  // An OCP may have the clusters if Moveout has not seen the end of an operation there: the open one, or a takeover
+  // that an operator has dropped. So may an OCP in which they were sighted.
   const roles = [...(history.unconfirmedTakeovers ?? [])];
   if (operation.kind !== 'none') roles.unshift(operation.intent.ocp);
   const possibleManagers = roles.map((role) => getOcpName(spec, role));
   for (const sighting of sightings) possibleManagers.push(sighting.ocp);
 
-  // An OCP that says it already has the cluster may be right, unless its record is known to be stale.
+  // An OCP that has refused a takeover because it already has the cluster may be right, unless its record is known to
+  // be stale.
   if (stall?.code === 'record-exists' && stall.failure?.cause?.code !== 'stale-record') {
     possibleManagers.push(stall.ocp);
   }
 
-  // An OCP is silent if it gave no clear answer in the last observation, or if the stall is about its silence.
+  // An OCP is silent if it gave no clear answer in the last observation, or if the migration is stalled because that
+  // OCP is unreachable, or its response to an operation was lost.
   const isStalledOnSilence = stallReason === 'unreachable' || stallReason === 'outcome-unknown';
   const silentOcpOfStall = stall !== undefined && isStalledOnSilence ? getProblemOcp(stall) : undefined;
   const isSilent = (ocpName: string) => inconclusiveOcps.includes(ocpName) || ocpName === silentOcpOfStall;

@@ -120,6 +120,8 @@ function toLocation({ management }: ClusterStatus, { source, target }: RequestSt
   if (management.kind === 'unmanaged') return 'none';
   if (management.kind === 'elsewhere') return 'other';
 
+  // The cluster is managed, or no longer watched. In that case, it may have been in no OCP when last seen, and where it
+  // is now is unknown.
   const [ocpName, ...otherOcpNames] = management.ocps;
   if (ocpName === undefined) return 'unknown';
   if (otherOcpNames.length > 0) return 'both';
@@ -141,7 +143,8 @@ export function countUnmanagedClusters({
   requests,
   followUps,
 }: StatusReport): Record<UnmanagedReason, number> {
-  // While a migration runs, its cluster's location tells whether that is unmanaged.
+  // While a migration runs, its cluster's location tells whether that is unmanaged. Such a cluster counts as stalled if
+  // its migration has a critical problem.
   let migrating = 0;
   let stalled = 0;
   for (const { clusters, problems } of requests) {
@@ -158,7 +161,7 @@ export function countUnmanagedClusters({
     }
   }
 
-  // Afterward, its follow-up does, because the report leaves out most ended requests.
+  // After the migration, the `unmanaged` follow-ups are counted instead, because `requests` lacks most ended requests.
   const awaitingTakeover = followUps.filter(({ kind }) => kind === 'unmanaged').length;
 
   return { migrating, stalled, 'awaiting-takeover': awaitingTakeover };

@@ -78,7 +78,8 @@ export function deriveRequestStatus(
   const actions = getAvailableActions(request, activeObservation?.locations);
   const recovery = deriveRecoveryStatus(request, observations);
 
-  // Moveout never recommends an override. While an observation awaits confirmation, it would deny any action.
+  // Moveout never recommends an override. It recommends nothing while a surprise awaits its second read, because it
+  // would deny any action until then.
   const safeActions = actions.filter((kind) => !isOverride(kind, { ...spec, recovery }));
   const recommendedAction = hasUnconfirmedObservation(request, observations)
     ? undefined
@@ -101,6 +102,7 @@ export function deriveRequestStatus(
     attentionSince,
     pause,
     pauses,
+    // The pause after the canary matters only if another migration follows.
     isCanaryPending: isCanaryPending(request) && migrations.length > 1,
     closed,
     progress: {
@@ -166,7 +168,7 @@ function deriveRequestPhase(
 ): RequestPhase {
   if (hasEnded(request)) return deriveFinalPhase(request, clusters);
 
-  // If no migration can proceed, `next` says what the request is waiting for.
+  // If no migration can proceed, `next` says what the request is waiting for. Otherwise, it is a migration's index.
   const next = selectNextMigration(request);
   if (next === 'approval') return 'awaiting-approval';
   if (next === 'operator') return 'needs-attention';
@@ -194,7 +196,8 @@ function listProblems(
   clusters: readonly ClusterStatus[],
   now: Date,
 ): Problem[] {
-  // After an internal error, the observations and their timers are no longer updated, so they are ignored.
+  // An internal error keeps the planner from running. Its observations and their timers are then no longer updated, so
+  // they are ignored.
   const currentObservations = hasInternalError ? [] : observations;
   const problems = request.migrations.flatMap((migration, index) =>
     listMigrationProblems(request.spec, migration, index, currentObservations[index] ?? {}, now),
@@ -247,6 +250,7 @@ function findAttentionStart(
   if (phase === 'paused') return isPauseAlerting(status) ? pause?.since : undefined;
   if (phase !== 'needs-attention') return undefined;
 
+  // A request needs attention if a migration is stalled, or else if all remaining ones are blocked.
   const stall = findStall(problems);
   if (stall !== undefined) return stall.since;
 
@@ -263,7 +267,8 @@ function deriveEstimate(
   const schedule = estimateSchedule(request, now, calendar);
   if (schedule === undefined) return undefined;
 
-  // No one knows how long a wait for a user or a problem lasts, so the schedule then gives only the earliest end.
+  // No one knows how long a pause, the wait for an OBProxy's move-out or a problem lasts, so the schedule then gives
+  // only the earliest end.
   const isWaiting = request.paused !== undefined || request.proxyWait !== undefined || problems.length > 0;
 
   // The same applies to a wait that is still ahead: the request pauses after its canary, and after a rollback.
@@ -291,17 +296,20 @@ function recommendAction(
   }
   if (stall !== undefined) return findFirstAvailable(PROBLEMS[stall.code].recommended);
 
-  // Only a user can tell whether the request is still wanted after downtime, or whether a bad result will recur.
+  // A paused request is normally answered with Resume, except in two cases. First, only a user can tell whether the
+  // request is still wanted after downtime, or whether an unapproved result will recur.
   if (pause?.reason === 'downtime' || pause?.reason === 'unapproved-result') return undefined;
 
-  // Resuming would look like the remedy for a cluster that still awaits its takeover.
+  // Second, Resume would look like the remedy for a cluster that is unmanaged, but it only starts the next migration.
   if (pause !== undefined && clusters.some(isUnmanaged)) return undefined;
 
-  // Resume comes before the retry of a blocked migration, because nothing starts during a pause.
+  // A blocked migration needs Retry unless Moveout starts it by itself once the cause is gone. Resume comes first,
+  // because nothing starts during a pause.
   const needsRetry = problems.some(
     (problem) => problem.state === 'blocked' && !isRetriedAutomatically(problem),
   );
   if (needsRetry) return findFirstAvailable(['resume', 'retry-blocked']);
 
+  // Nothing needs a fix, so the request waits at most for its approval or for Resume.
   return findFirstAvailable(['approve', 'resume']);
 }

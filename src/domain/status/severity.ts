@@ -111,9 +111,13 @@ export function deriveSeverity(
 
   // Any problem that is left is a blocked migration that does not hold up the others.
   if (problems.length > 0) return 'warning';
+
+  // It is also a warning if an urgent follow-up does not page, or if the request has ended with only part of its work
+  // done.
   if (listUrgentFollowUps(status).length > 0 || phase === 'incomplete') return 'warning';
 
-  // The other follow-ups count only while the request is paused or has ended, and only if they are not routine.
+  // The other follow-ups count only while the request is paused or has ended, and only if they are not routine. During
+  // a pause, one that is normal until the end does not count either, such as an OBProxy that follows its clusters.
   const hasEnded = endedAt !== undefined;
   if (phase !== 'paused' && !hasEnded) return 'none';
   const dueFollowUps = followUps.filter(
