@@ -111,5 +111,6 @@ export function isFailedLogin({ kind, certainty }: Failure = {}): boolean {
 
 /** The result of a check that did not pass. */
 export interface FailedCheck {
+  readonly kind: 'failed';
   readonly failure: Failure;
 }

@@ -19,6 +19,11 @@ export interface TakeoverParams {
   readonly newHosts?: Readonly<{ credentialId: number; typeId: number; sshPort: number }> | undefined;
 }
 
+/** What Moveout concludes from the prechecks of a cluster: the parameters for its takeover, or why it is not possible. */
+export type PrecheckOutcome =
+  | ({ readonly kind: 'passed'; readonly params: TakeoverParams } & Pick<PrecheckResult, 'conflicts'>)
+  | FailedCheck;
+
 /** The result of a takeover precheck. `valid` is OCP's verdict. */
 export interface PrecheckResult {
   readonly valid: boolean;
@@ -172,10 +177,16 @@ export function findMissingPassword(
 ): FailedCheck | undefined {
   const missing = { code: 'password-missing', cluster: clusterKey } as const;
   if (secrets['root@sys']?.[clusterKey] === undefined) {
-    return { failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' } };
+    return {
+      kind: 'failed',
+      failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' },
+    };
   }
   if (isProxied && secrets['proxyro@sys']?.[clusterKey] === undefined) {
-    return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
+    return {
+      kind: 'failed',
+      failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' },
+    };
   }
   return undefined;
 }

@@ -134,7 +134,9 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
   // have taken the cluster over in a console in the meantime.
   const precheck = readPrecheck(context, role, getClusterSpec(migration, key), { kind: 'before-takeover' });
   if (isOutdated(context)) return REFRESH;
-  if ('failure' in precheck) return store({ type: 'stalled', reason: 'rejected', failure: precheck.failure });
+  if (precheck.kind === 'failed') {
+    return store({ type: 'stalled', reason: 'rejected', failure: precheck.failure });
+  }
 
   // An earlier takeover may have left a record behind, whose task must not be mistaken for that of this takeover.
   const entries = read(snapshot, { kind: 'clusters', ocp: ocpName });
@@ -142,7 +144,9 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
   const lastTaskId = leftover === undefined ? 0 : readLastTaskId(snapshot, leftover);
 
   const intent: MigrationEvent = { type: 'operation-intended', intent: operation, lastTaskId };
-  return { commands: sendOnce(intent, { kind: 'takeover', ocp: ocpName, params: precheck }, DEFERRAL) };
+  return {
+    commands: sendOnce(intent, { kind: 'takeover', ocp: ocpName, params: precheck.params }, DEFERRAL),
+  };
 }
 
 /**

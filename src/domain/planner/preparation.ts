@@ -202,7 +202,7 @@ function findTakeoverBlocker(
     clusterCount: context.migration.clusterSpecs.length,
   };
   const precheck = readPrecheck(context, 'target', { ...clusterSpec, type: current.type }, stage);
-  return 'failure' in precheck ? precheck.failure : undefined;
+  return precheck.kind === 'failed' ? precheck.failure : undefined;
 }
 
 /**

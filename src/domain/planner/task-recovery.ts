@@ -157,7 +157,7 @@ function findReturnBlocker(context: PlannerContext, { cluster }: Operation): Fai
   if ('failure' in result) return result.failure;
 
   const precheck = result.value;
-  return 'failure' in precheck ? precheck.failure : undefined;
+  return precheck.kind === 'failed' ? precheck.failure : undefined;
 }
 
 function listFailedSubtasks({ subtasks }: Task): Subtask[] {

@@ -42,7 +42,7 @@ export async function fetchProvidedPasswords(
       // Every cluster needs its root@sys password, but only one behind an OBProxy needs that of proxyro@sys.
       const needsProxyro = proxied.includes(key) && known['proxyro@sys']?.[key] === undefined;
       const lacksRoot = !(key in rootPasswords);
-      if (lacksRoot || needsProxyro) missing[key] = { failure: error.failure };
+      if (lacksRoot || needsProxyro) missing[key] = { kind: 'failed', failure: error.failure };
     }
   };
 

@@ -4,7 +4,12 @@ import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { Failure } from '../../domain/failure/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/failure/failure.ts';
-import type { PrecheckResult, PrecheckStage, TakeoverParams } from '../../domain/observation/precheck.ts';
+import type {
+  PrecheckOutcome,
+  PrecheckResult,
+  PrecheckStage,
+  TakeoverParams,
+} from '../../domain/observation/precheck.ts';
 import {
   explainStaleRecord,
   findMissingPassword,
@@ -39,7 +44,7 @@ export async function runPrecheck(
   secrets: RequestSecrets,
   stage: PrecheckStage,
   shouldGiveUp = async () => false,
-): Promise<(TakeoverParams & Pick<PrecheckResult, 'conflicts'>) | FailedCheck> {
+): Promise<PrecheckOutcome> {
   const key = getClusterKey(clusterSpec);
   const login = {
     rootSysPassword: secrets['root@sys']?.[key] ?? '',
@@ -73,7 +78,11 @@ export async function runPrecheck(
     if (hostFailure === undefined) {
       const newHosts = resolveNewHostParams(client.name, clusterSpec, result, secrets);
       if (newHosts.kind === 'resolved') {
-        return { ...params, newHosts: newHosts.params, conflicts: result.conflicts ?? [] };
+        return {
+          kind: 'passed',
+          params: { ...params, newHosts: newHosts.params },
+          conflicts: result.conflicts ?? [],
+        };
       }
       hostFailure = newHosts.failure;
     }
@@ -132,9 +141,9 @@ async function explainRejection(
   failure: Failure,
 ): Promise<FailedCheck> {
   if (failure.kind === 'record-exists') {
-    return { failure: explainStaleRecord(await client.listClusters(), clusterSpec, failure) };
+    return { kind: 'failed', failure: explainStaleRecord(await client.listClusters(), clusterSpec, failure) };
   }
-  return { failure: { ...failure, ocp: client.name } };
+  return { kind: 'failed', failure: { ...failure, ocp: client.name } };
 }
 
 /** Calls the precheck. A rejection becomes an invalid result, and an error with an unknown outcome is returned. */
@@ -165,7 +174,7 @@ export async function precheckWithStoredSecrets(
   client: OcpClient,
   clusterSpec: ClusterSpec,
   stage: PrecheckStage,
-): Promise<TakeoverParams | FailedCheck> {
+): Promise<PrecheckOutcome> {
   const key = getClusterKey(clusterSpec);
   const { spec } = request;
   const stored = await loadRequestSecrets(engine.secretStore, request.id);
@@ -179,7 +188,9 @@ export async function precheckWithStoredSecrets(
       createGiveUpCheck(engine, request, key),
     );
     const sent = { cluster: key, ocp: client.name, secrets };
-    if ('failure' in result) await deleteRejectedSecret(engine.secretStore, request.id, sent, result.failure);
+    if (result.kind === 'failed') {
+      await deleteRejectedSecret(engine.secretStore, request.id, sent, result.failure);
+    }
     return result;
   };
 
@@ -190,7 +201,7 @@ export async function precheckWithStoredSecrets(
 
   // The password command runs only for a missing or rejected password. It cannot fix an SSH credential.
   const isPasswordWrong =
-    'failure' in firstResult &&
+    firstResult.kind === 'failed' &&
     isCredentialFailure(firstResult.failure) &&
     firstResult.failure.kind !== 'wrong-ssh-credential';
   if (!isPasswordWrong || engine.readPassword === undefined) return firstResult;
@@ -200,7 +211,7 @@ export async function precheckWithStoredSecrets(
   if (providerFailure !== undefined) {
     // The command's failure explains a missing password, but must not hide that OCP has rejected a stored one.
     if (missingPassword === undefined) return firstResult;
-    return { failure: { ...missingPassword.failure, ...providerFailure.failure } };
+    return { kind: 'failed', failure: { ...missingPassword.failure, ...providerFailure.failure } };
   }
 
   // The second attempt uses the command's passwords.
@@ -209,7 +220,7 @@ export async function precheckWithStoredSecrets(
   // Secrets that exist but seem empty were encrypted with another bot token, and must not be overwritten.
   const isUndecryptable =
     Object.keys(stored).length === 0 && (await engine.secretStore.listIds()).includes(request.id);
-  if ('failure' in secondResult || isUndecryptable) return secondResult;
+  if (secondResult.kind === 'failed' || isUndecryptable) return secondResult;
 
   // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
   await addSecrets(engine.secretStore, request.id, provided.secrets);

@@ -56,7 +56,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
     // OCP is not asked about a cluster for which the password command has failed.
     const commandFailure = provided?.missing[getClusterKey(clusterSpec)];
     const check = commandFailure ?? (await runPrecheck(client, clusterSpec, secrets, stage));
-    if ('failure' in check) return { clusterSpec, failure: check.failure };
+    if (check.kind === 'failed') return { clusterSpec, failure: check.failure };
 
     const warnings = [...clusterSpec.warnings, ...listWarnings(client.name, check)];
     return { clusterSpec: { ...clusterSpec, warnings } };

@@ -82,7 +82,7 @@ export function answerQuery(
     query.kind === 'precheck' &&
     query.clusterSpec.name === 'payments' &&
     state.objections?.[query.stage.kind];
-  if (objection) return { value: { failure: objection } };
+  if (objection) return { value: { kind: 'failed', failure: objection } };
   const unrelated = state.isEmpty ? [] : [{ ...ORDERS_CLUSTER, id: 90 }];
   const clusters = [...unrelated, ...(state.clusters ?? [])].map((cluster) => ({
     ...cluster,
@@ -101,7 +101,7 @@ export function answerQuery(
     proxies: [],
     'backup-support': { hasTenantStrategyApi: true, needsFirstBackups: false },
     'move-out-options': true,
-    precheck: TAKEOVER_PARAMS,
+    precheck: { kind: 'passed', params: TAKEOVER_PARAMS },
     ...state.overrides,
   };
   return { value: values[query.kind] };

@@ -347,7 +347,9 @@ describe('a takeover', () => {
       title: 'is sent without an SSH credential if the target already knows all hosts',
       given: {
         ...READY_TO_TAKE_OVER,
-        sh: { overrides: { precheck: { ...TAKEOVER_PARAMS, newHosts: undefined } } },
+        sh: {
+          overrides: { precheck: { kind: 'passed', params: { ...TAKEOVER_PARAMS, newHosts: undefined } } },
+        },
       },
       plans: ['operation-intended', { kind: 'takeover', params: { newHosts: undefined } }],
     },

@@ -83,11 +83,13 @@ describe('trying one host after another', () => {
     });
 
     expect(result).toMatchObject({
-      address: '10.0.0.3',
-      // This is the SQL port of every example host.
-      port: 2881,
-      rootSysPassword: 'stored root',
-      proxyroPassword: 'stored proxyro',
+      params: {
+        address: '10.0.0.3',
+        // This is the SQL port of every example host.
+        port: 2881,
+        rootSysPassword: 'stored root',
+        proxyroPassword: 'stored proxyro',
+      },
     });
     expect(secrets).toEqual(STORED_PASSWORDS);
   });
@@ -161,7 +163,7 @@ describe('the password command', () => {
   it('replaces the stored passwords if OCP rejects those and accepts its own', async () => {
     const { result, secrets } = await runPrecheckWith({ responses: [WRONG_PASSWORD, VALID], readPassword });
 
-    expect(result).toMatchObject({ rootSysPassword: 'root@sys from hz' });
+    expect(result).toMatchObject({ params: { rootSysPassword: 'root@sys from hz' } });
     expect(secrets).toEqual(PROVIDED_PASSWORDS);
   });
 
@@ -172,8 +174,10 @@ describe('the password command', () => {
     const { result, secrets } = await runPrecheckWith({ responses: [VALID], stored, readPassword });
 
     expect(result).toMatchObject({
-      rootSysPassword: 'root@sys from hz',
-      proxyroPassword: 'proxyro@sys from hz',
+      params: {
+        rootSysPassword: 'root@sys from hz',
+        proxyroPassword: 'proxyro@sys from hz',
+      },
     });
     expect(secrets).toEqual(PROVIDED_PASSWORDS);
   });
@@ -186,7 +190,7 @@ describe('the password command', () => {
     });
 
     // The command has supplied the root password, which is then stored next to the other.
-    expect(result).toMatchObject({ proxyroPassword: 'stored proxyro' });
+    expect(result).toMatchObject({ params: { proxyroPassword: 'stored proxyro' } });
     expect(secrets).toEqual(STORED_PASSWORDS);
   });
 
@@ -250,7 +254,7 @@ describe('a request in which only another cluster is proxied', () => {
 
     const result = await precheckWithStoredSecrets({ engine, request }, sh, CLUSTER_SPEC, BEFORE_TAKEOVER);
 
-    expect(result).toMatchObject({ rootSysPassword: 'stored root', proxyroPassword: undefined });
+    expect(result).toMatchObject({ params: { rootSysPassword: 'stored root', proxyroPassword: undefined } });
   });
 
   it("stores the command's root password without undoing a concurrent change to the other cluster's", async () => {
@@ -266,7 +270,7 @@ describe('a request in which only another cluster is proxied', () => {
     const context = { engine: { ...engine, readPassword: readOnlyRoot }, request };
     const result = await precheckWithStoredSecrets(context, sh, CLUSTER_SPEC, BEFORE_TAKEOVER);
 
-    expect(result).toHaveProperty('proxyroPassword', undefined);
+    expect(result).toHaveProperty('params.proxyroPassword', undefined);
     expect(await loadRequestSecrets(secretStore, id)).toEqual({
       ...STORED_ROOT,
       ...buildLoyaltyProxyro('new'),
