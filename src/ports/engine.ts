@@ -57,7 +57,7 @@ interface RequestUseCases {
     request: MigrationRequest,
     userId: string,
     kind: ActionKind,
-  ): Promise<ActionPreparation | { readonly denial: Denial }>;
+  ): Promise<ActionPreparation | { readonly kind: 'denied'; readonly denial: Denial }>;
   /** Stores an action together with the secrets that were entered for it, or returns why it is denied. */
   handleAction(
     id: string,
@@ -125,11 +125,12 @@ export interface RequestSubmission {
 
 /** What the confirmation of an action shows and asks for. */
 export interface ActionPreparation {
+  readonly kind: 'allowed';
   /** The OCPs that may manage the clusters by now and do not respond. */
   readonly unreachableOcps: readonly string[];
   /** The inputs that an OCP needs to take `clusters` over. Absent if the action starts no takeover. */
-  readonly prompts?: TakeoverPrompts;
-  readonly clusters?: readonly ClusterSpec[];
+  readonly prompts?: TakeoverPrompts | undefined;
+  readonly clusters?: readonly ClusterSpec[] | undefined;
 }
 
 /** The request after an action, and the reason if the action was denied. */

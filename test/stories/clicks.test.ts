@@ -213,7 +213,7 @@ describe('a confirmation', () => {
       expect((await sendClick(trial, 'approve'))?.text()).toContain(INTERNAL_ERROR_MESSAGE);
 
       // Two users have a confirmation open when the administrator cancels the request.
-      prepare.mockResolvedValueOnce({ unreachableOcps: ['sh'] });
+      prepare.mockResolvedValueOnce({ kind: 'allowed', unreachableOcps: ['sh'] });
       const late = await sendClick(trial, 'approve');
       const expired = await sendClick(trial, 'cancel', {}, REQUESTER);
       await trial.attempt('cancel', { user: ADMIN });

@@ -76,12 +76,15 @@ describe('a decision', () => {
 
       // Only the requester holds the credentials, so an approval needs to know that their account is active.
       vi.spyOn(story.getContext().users, 'fetchAccountStatus').mockResolvedValue('unknown');
-      expect(await prepare(APPROVER, 'approve')).toEqual({ denial: 'requester-unknown' });
+      expect(await prepare(APPROVER, 'approve')).toEqual({ kind: 'denied', denial: 'requester-unknown' });
       expect(await story.attempt('approve')).toBe('requester-unknown');
 
       // Nothing has failed that could be retried, and a stranger may not operate the request.
-      expect(await prepare(APPROVER, 'retry')).toEqual({ denial: 'action-unavailable' });
-      expect(await prepare(USER_IDS.stranger, 'cancel')).toEqual({ denial: 'not-in-channel' });
+      expect(await prepare(APPROVER, 'retry')).toEqual({ kind: 'denied', denial: 'action-unavailable' });
+      expect(await prepare(USER_IDS.stranger, 'cancel')).toEqual({
+        kind: 'denied',
+        denial: 'not-in-channel',
+      });
 
       // A rejection is still possible. Its reason is free text, which might hold a secret.
       expect(await story.attempt('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();

@@ -38,7 +38,9 @@ export type Denial =
   | 'action-unavailable';
 
 /** The events to store for an action, which may be none if it has been taken already, or why it is denied. */
-export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly denial: Denial };
+export type ActionDecision =
+  | { readonly kind: 'allowed'; readonly events: readonly EventBody[] }
+  | { readonly kind: 'denied'; readonly denial: Denial };
 
 /**
  * Creates the token that a button carries, which stands for the state that the user saw. A click is denied if the token
@@ -79,41 +81,43 @@ export function decideAction(
 ): ActionDecision {
   const { kind, coversRest } = action;
   const permissionDenial = checkPermission(request.spec.requester, kind, actor);
-  if (permissionDenial !== undefined) return { denial: permissionDenial };
+  if (permissionDenial !== undefined) return { kind: 'denied', denial: permissionDenial };
 
   // The user must have decided about the situation as it is now.
   const activeIndex = findActiveMigrationIndex(request);
   const activeObservation = activeIndex === undefined ? undefined : observations.get(activeIndex);
-  if (hasChangedSinceShown(request, action, activeObservation)) return { denial: 'stale-card' };
+  if (hasChangedSinceShown(request, action, activeObservation))
+    return { kind: 'denied', denial: 'stale-card' };
 
   // An unexpected observation may come from a stale cluster list, so no action builds on it until it has lasted.
   if ([...observations.values()].some(({ isUnconfirmed }) => isUnconfirmed)) {
-    return { denial: 'observation-unconfirmed' };
+    return { kind: 'denied', denial: 'observation-unconfirmed' };
   }
 
   // Slack may deliver a click twice. The second approval is no error, but must not count.
-  if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
+  if (kind === 'approve' && hasApproved(request, actor.id)) return { kind: 'allowed', events: [] };
 
   const availableActions = getAvailableActions(request, activeObservation?.locations);
-  if (!availableActions.includes(kind)) return { denial: 'action-unavailable' };
+  if (!availableActions.includes(kind)) return { kind: 'denied', denial: 'action-unavailable' };
 
   // Only those of the selected follow-ups that are still open can be closed.
   const openFollowUps = listFollowUps(request);
   const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(openFollowUps, followUp));
-  if (kind === 'close-follow-ups' && followUps.length === 0) return { denial: 'action-unavailable' };
+  if (kind === 'close-follow-ups' && followUps.length === 0)
+    return { kind: 'denied', denial: 'action-unavailable' };
 
   // A rejection needs a reason, and so does closing a follow-up against what Moveout observes.
   const reason = action.reason?.trim() ?? '';
   const isReasonRequired =
     kind === 'reject' || followUps.some((followUp) => needsReason(followUp, request.spec));
-  if (isReasonRequired && reason === '') return { denial: 'reason-missing' };
+  if (isReasonRequired && reason === '') return { kind: 'denied', denial: 'reason-missing' };
 
   // By confirming, the user has agreed to go on without the OCPs that the confirmation named.
   const waivedOcps = action.unreachableOcps ?? [];
   const events = ACTIONS[kind].toEvents(request, { reason, followUps, coversRest, waivedOcps, observations });
 
   // Each event names its action, which makes it an entry of the decision log.
-  return { events: events.map((event) => ({ action: kind, ...event })) };
+  return { kind: 'allowed', events: events.map((event) => ({ action: kind, ...event })) };
 }
 
 /**

@@ -177,6 +177,7 @@ async function storeChanges(
     // A result is dropped if another check has stored one since this one began, because that may be newer.
     await appendEvents(engine, request, {
       decide: (current) => ({
+        kind: 'allowed',
         events: confirmed.filter(({ proxy }) =>
           isDeepStrictEqual(current.proxyChecks[proxy], request.proxyChecks[proxy]),
         ),

@@ -37,27 +37,27 @@ export async function prepareAction(
   request: MigrationRequest,
   userId: string,
   kind: ActionKind,
-): Promise<ActionPreparation | { readonly denial: Denial }> {
+): Promise<ActionPreparation | { readonly kind: 'denied'; readonly denial: Denial }> {
   const actor = await fetchActor(engine, userId);
   const denial =
     checkPermission(request.spec.requester, kind, actor) ?? (await checkRequester(engine, request, kind));
-  if (denial !== undefined) return { denial };
+  if (denial !== undefined) return { kind: 'denied', denial };
 
   // The confirmation of an action that is no longer available would describe something that cannot happen.
   const isAvailable = getRequestStatus(engine, request).actions.some((action) => action.kind === kind);
-  if (!isAvailable) return { denial: 'action-unavailable' };
+  if (!isAvailable) return { kind: 'denied', denial: 'action-unavailable' };
 
   // The user must know if an OCP that may manage the clusters by now cannot be asked.
   const unreachableOcps = await findUnreachableOcps(engine, request, kind);
 
   // An action that leads to a takeover, such as a rollback, also asks for what the receiving OCP needs.
   const takeover = findTakeoverNeedingInput(kind, request);
-  if (takeover === undefined) return { unreachableOcps };
+  if (takeover === undefined) return { kind: 'allowed', unreachableOcps };
 
   const { role, clusterSpecs: clusters } = takeover;
   const client = getOcpByName(engine, getOcpName(request.spec, role));
   const prompts = await fetchRecoveryPrompts(engine, request, client, clusters);
-  return { unreachableOcps, clusters, prompts };
+  return { kind: 'allowed', unreachableOcps, clusters, prompts };
 }
 
 /**
@@ -81,7 +81,7 @@ export async function handleAction(
     actor: userId,
     async decide(request) {
       const decision = await decideOnFreshData(engine, request, action, actor);
-      if ('denial' in decision) return decision;
+      if (decision.kind === 'denied') return decision;
 
       // The secrets are saved only now, so that a denied action does not replace earlier ones.
       if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
@@ -92,8 +92,8 @@ export async function handleAction(
         action.kind === 'cancel' ? markMissingClusters(engine, request) : buildCheckEvents(request);
 
       // A check can pause the request. It must follow a Resume, which would otherwise end that new pause too.
-      if (action.kind === 'resume') return { events: [...decision.events, ...checkEvents] };
-      return { events: [...checkEvents, ...decision.events] };
+      if (action.kind === 'resume') return { kind: 'allowed', events: [...decision.events, ...checkEvents] };
+      return { kind: 'allowed', events: [...checkEvents, ...decision.events] };
     },
   });
 
@@ -132,16 +132,16 @@ async function decideOnFreshData(
   // An approval after the deadline is too late, even if the expiry has not been stored yet.
   const approvalDeadline = getApprovalDeadline(request, engine.schedulePolicy.approvalTtlMs);
   if (action.kind === 'approve' && engine.clock.now() >= approvalDeadline) {
-    return { denial: 'action-unavailable' };
+    return { kind: 'denied', denial: 'action-unavailable' };
   }
 
   const locationsByIndex = await fetchCurrentLocations(engine, request, action.kind);
   const decision = decideAction(request, action, actor, locationsByIndex);
-  if ('denial' in decision || decision.events.length === 0) return decision;
+  if (decision.kind === 'denied' || decision.events.length === 0) return decision;
 
   // Slack is asked about the requester's account only if the action would otherwise take effect.
   const denial = await checkRequester(engine, request, action.kind);
-  return denial === undefined ? decision : { denial };
+  return denial === undefined ? decision : { kind: 'denied', denial };
 }
 
 /** Denies an approval unless the requester is still active in Slack, because only they hold the credentials. */

@@ -33,6 +33,7 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
     for (const request of await requestStore.listActive()) {
       await appendEvents(engine, request, {
         decide: (current) => ({
+          kind: 'allowed',
           events: needsDowntimePause(current) ? [{ type: 'paused', downSince: lastHeartbeat }] : [],
         }),
       });

@@ -6,7 +6,9 @@ import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { EngineContext } from '../context.ts';
 
 /** The events to store, which may be none, or the reason why they must not be stored. */
-type AppendDecision<Reason> = { readonly events: readonly EventBody[] } | { readonly denial: Reason };
+type AppendDecision<Reason> =
+  | { readonly kind: 'allowed'; readonly events: readonly EventBody[] }
+  | { readonly kind: 'denied'; readonly denial: Reason };
 
 interface AppendOptions<Reason> {
   /** A Slack user ID. Defaults to Moveout itself. */
@@ -35,7 +37,7 @@ export async function appendEvents<Reason = never>(
 ): Promise<AppendOutcome<Reason>> {
   const { actor = 'moveout', decide } = options;
   const decision = await decide(request);
-  if ('denial' in decision) return { request, denial: decision.denial };
+  if (decision.kind === 'denied') return { request, denial: decision.denial };
   if (decision.events.length === 0) return { request };
 
   const at = engine.clock.now().toISOString();

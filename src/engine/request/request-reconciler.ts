@@ -36,7 +36,7 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
     decide(current) {
       const deadline = findNextDeadline(current, now, approvalTtlMs);
       const isDue = deadline !== undefined && deadline.at <= now;
-      return { events: isDue ? [deadline.event] : [] };
+      return { kind: 'allowed', events: isDue ? [deadline.event] : [] };
     },
   });
 

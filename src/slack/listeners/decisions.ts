@@ -62,16 +62,18 @@ export async function prepareConfirmation(
 ): Promise<ModalContent> {
   const { kind, userId } = decision;
   const preparation = await slack.engine.prepareAction(request, userId, kind);
-  if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
+  if (preparation.kind === 'denied') {
+    return [reportDenial(slack, decision, preparation.denial, request)];
+  }
 
-  const { unreachableOcps, ...takeoverInputs } = preparation;
+  const { unreachableOcps, prompts, clusters } = preparation;
   const body = renderConfirmation(kind, createRequestView(slack, request), unreachableOcps);
 
   // The decision records what the user is shown. It is denied if that has changed by the time it is submitted.
   let shownDecision: CardDecision = { ...decision, unreachableOcps };
   if (kind === 'approve') shownDecision = { ...shownDecision, spec: request.spec };
 
-  return renderPendingConfirmation(slack, { header, ...takeoverInputs, decision: shownDecision, body });
+  return renderPendingConfirmation(slack, { header, prompts, clusters, decision: shownDecision, body });
 }
 
 /** Builds the Close Follow-Ups modal for all clusters or the one with this key, or returns the denial message. */
@@ -86,7 +88,9 @@ export async function prepareClosing(
   await recheckFollowUps(slack);
   const request = await slack.engine.requireRequest(id);
   const preparation = await slack.engine.prepareAction(request, userId, kind);
-  if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
+  if (preparation.kind === 'denied') {
+    return [reportDenial(slack, decision, preparation.denial, request)];
+  }
 
   // A button for one cluster offers only that cluster's follow-ups, which may all be resolved by now.
   const fullView = createRequestView(slack, request);

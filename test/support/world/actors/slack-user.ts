@@ -156,7 +156,7 @@ export async function click(
   try {
     const preparation = await engine.prepareAction(request, USER_IDS[user], action.kind);
     // A denied user submits anyway, because the decision must not rely on the check before the modal.
-    const { unreachableOcps = [] } = 'denial' in preparation ? {} : preparation;
+    const { unreachableOcps = [] } = preparation.kind === 'denied' ? {} : preparation;
     const followUps = engine.getStatus(request).followUps.slice(0, 1);
     await sleep(READING_MS);
     const input = { ...action, reason: 'Not tonight', followUps, unreachableOcps };

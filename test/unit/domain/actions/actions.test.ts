@@ -28,7 +28,9 @@ describe('a request', () => {
     const acceptedKinds = ACTION_KINDS.filter((kind) => {
       const versionToken = createVersionToken(request, kind);
       const submission = { kind, versionToken, reason: 'Agreed', followUps: listFollowUps(request) };
-      return 'events' in decideAction(request, submission, { id: 'U0LINUS', isAdmin: false }, new Map());
+      return (
+        decideAction(request, submission, { id: 'U0LINUS', isAdmin: false }, new Map()).kind === 'allowed'
+      );
     });
 
     expect(getAvailableActions(request)).toEqual(expected);

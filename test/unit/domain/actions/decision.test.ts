@@ -55,6 +55,7 @@ describe('Approve', () => {
     const builder = buildRequest();
 
     expect(decideClick(builder, 'approve', { spec: builder.spec, versionToken: '' })).toEqual({
+      kind: 'allowed',
       events: [{ action: 'approve', type: 'approved' }],
     });
   });
@@ -64,7 +65,7 @@ describe('Approve', () => {
 
     const decision = decideClick(builder, 'approve', { spec: { ...builder.spec, target: 'bj' } });
 
-    expect(decision).toEqual({ denial: 'stale-card' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'stale-card' });
   });
 
   it('is denied to the requester', () => {
@@ -72,7 +73,7 @@ describe('Approve', () => {
       actor: { id: ADA, isAdmin: true },
     });
 
-    expect(decision).toEqual({ denial: 'own-request' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'own-request' });
   });
 
   it.each([GRACE, LINUS.id])(
@@ -80,7 +81,10 @@ describe('Approve', () => {
     (id) => {
       const builder = buildRequest({ requiredApprovals: 3 }).approve(GRACE).approve(LINUS.id);
 
-      expect(decideClick(builder, 'approve', { actor: { id, isAdmin: false } })).toEqual({ events: [] });
+      expect(decideClick(builder, 'approve', { actor: { id, isAdmin: false } })).toEqual({
+        kind: 'allowed',
+        events: [],
+      });
     },
   );
 });
@@ -88,16 +92,21 @@ describe('Approve', () => {
 describe('Reject', () => {
   it('closes the request with the trimmed reason', () => {
     expect(decideClick(buildRequest(), 'reject', { reason: ' Not tonight ' })).toEqual({
+      kind: 'allowed',
       events: [{ action: 'reject', type: 'closed', outcome: 'rejected', reason: 'Not tonight' }],
     });
   });
 
   it('is denied with a blank reason', () => {
-    expect(decideClick(buildRequest(), 'reject', { reason: ' ' })).toEqual({ denial: 'reason-missing' });
+    expect(decideClick(buildRequest(), 'reject', { reason: ' ' })).toEqual({
+      kind: 'denied',
+      denial: 'reason-missing',
+    });
   });
 
   it('is denied without a reason', () => {
     expect(decideClick(buildRequest(), 'reject', { reason: undefined })).toEqual({
+      kind: 'denied',
       denial: 'reason-missing',
     });
   });
@@ -108,6 +117,7 @@ describe('the controls of an approved request', () => {
     const builder = buildRequest().approve(GRACE);
 
     expect(decideClick(builder, 'cancel', { actor: { id: GRACE, isAdmin: false }, reason: '' })).toEqual({
+      kind: 'allowed',
       events: [{ action: 'cancel', type: 'closed', outcome: 'canceled' }],
     });
   });
@@ -115,25 +125,35 @@ describe('the controls of an approved request', () => {
   it('are denied to a user who holds no role, with the reason for that', () => {
     const actor: Actor = { ...LINUS, requesterDenial: 'not-in-channel', approverDenial: 'not-in-channel' };
 
-    expect(decideClick(buildRequest().approve(), 'cancel', { actor })).toEqual({ denial: 'not-in-channel' });
+    expect(decideClick(buildRequest().approve(), 'cancel', { actor })).toEqual({
+      kind: 'denied',
+      denial: 'not-in-channel',
+    });
   });
 
   it('pause the request as a whole, even while one of its migrations runs', () => {
     const builder = buildRequest(TWO_MIGRATIONS).approve().start().startTask('move-out');
 
-    expect(decideClick(builder, 'pause')).toEqual({ events: [{ action: 'pause', type: 'paused' }] });
+    expect(decideClick(builder, 'pause')).toEqual({
+      kind: 'allowed',
+      events: [{ action: 'pause', type: 'paused' }],
+    });
   });
 
   it('resume a paused request', () => {
     const builder = buildRequest().approve().pause();
 
-    expect(decideClick(builder, 'resume')).toEqual({ events: [{ action: 'resume', type: 'resumed' }] });
+    expect(decideClick(builder, 'resume')).toEqual({
+      kind: 'allowed',
+      events: [{ action: 'resume', type: 'resumed' }],
+    });
   });
 
   it('hand off only the migration that is in progress, which is the second of three', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().nextMigration().start().startTask('move-out');
 
     expect(decideClick(builder, 'hand-off')).toEqual({
+      kind: 'allowed',
       events: [{ action: 'hand-off', migration: 1, type: 'ended', outcome: 'handed-off' }],
     });
   });
@@ -165,12 +185,16 @@ describe('a recovery action', () => {
 
   it('stores the subtasks that OCP allows to be skipped, if it is Skip Failed Step', () => {
     expect(decideClick(failMoveOut(), 'skip')).toEqual({
+      kind: 'allowed',
       events: [{ ...CHOICE, action: 'skip', skip: [82, 83] }],
     });
   });
 
   it('stores no subtasks to skip if it is a rollback', () => {
-    expect(decideClick(failMoveOut(), 'roll-back')).toEqual({ events: [{ ...CHOICE, action: 'roll-back' }] });
+    expect(decideClick(failMoveOut(), 'roll-back')).toEqual({
+      kind: 'allowed',
+      events: [{ ...CHOICE, action: 'roll-back' }],
+    });
   });
 
   it("stores the observed order after a role switch, and each cluster's location under its own key", () => {
@@ -181,6 +205,7 @@ describe('a recovery action', () => {
     const locations: ClusterLocations = { [REPLICA]: 'none', [PAYMENTS]: 'source' };
 
     expect(decideClick(builder, 'retry', { observed: { 0: { clusters, locations } } })).toEqual({
+      kind: 'allowed',
       events: [{ ...CHOICE, action: 'retry', clusters, locations }],
     });
   });
@@ -191,7 +216,7 @@ describe('a recovery action', () => {
 
     const decision = decideClick(loseSourceDuringMoveOut(), 'roll-back', { observed: { 0: seen } });
 
-    expect(decision).toEqual({ denial: 'action-unavailable' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'action-unavailable' });
   });
 
   it('is denied while an unexpected observation is too new to be trusted', () => {
@@ -199,7 +224,7 @@ describe('a recovery action', () => {
 
     const decision = decideClick(loseSourceDuringMoveOut(), 'retry', { observed: { 0: seen } });
 
-    expect(decision).toEqual({ denial: 'observation-unconfirmed' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'observation-unconfirmed' });
   });
 
   // A click's `unreachableOcps` are those that the confirmation named, so the operator has agreed to go on without them.
@@ -218,6 +243,7 @@ describe('a recovery action', () => {
       });
 
       expect(decision).toEqual({
+        kind: 'allowed',
         events: [{ ...CHOICE, action: 'roll-forward', waivedOcps: ['hz'], isOcpAbandoned: true }],
       });
     });
@@ -228,7 +254,10 @@ describe('a recovery action', () => {
         observed: { 0: SOURCE_IS_DOWN },
       });
 
-      expect(decision).toEqual({ events: [{ ...CHOICE, action: 'retry', waivedOcps: ['hz'] }] });
+      expect(decision).toEqual({
+        kind: 'allowed',
+        events: [{ ...CHOICE, action: 'retry', waivedOcps: ['hz'] }],
+      });
     });
 
     it('is accepted with its waiver if the source has responded since the confirmation', () => {
@@ -239,7 +268,10 @@ describe('a recovery action', () => {
         observed: { 0: { clusters: [PAYMENTS], locations } },
       });
 
-      expect(decision).toEqual({ events: [{ ...CHOICE, action: 'retry', locations, waivedOcps: ['hz'] }] });
+      expect(decision).toEqual({
+        kind: 'allowed',
+        events: [{ ...CHOICE, action: 'retry', locations, waivedOcps: ['hz'] }],
+      });
     });
 
     it('is denied if another OCP is down too, which the confirmation did not name', () => {
@@ -248,7 +280,7 @@ describe('a recovery action', () => {
         observed: { 0: { clusters: [PAYMENTS], locations: {}, unreachableOcps: ['hz', 'bj'] } },
       });
 
-      expect(decision).toEqual({ denial: 'stale-card' });
+      expect(decision).toEqual({ kind: 'denied', denial: 'stale-card' });
     });
 
     it('is denied in the third migration of a batch too, if the confirmation did not name the source', () => {
@@ -259,7 +291,7 @@ describe('a recovery action', () => {
         observed: { 2: { clusters: [CARDS], locations: {}, unreachableOcps: ['hz'] } },
       });
 
-      expect(decision).toEqual({ denial: 'stale-card' });
+      expect(decision).toEqual({ kind: 'denied', denial: 'stale-card' });
     });
   });
 });
@@ -275,6 +307,7 @@ describe('the retry of blocked migrations', () => {
 
     const choice = { type: 'recovery-chosen', action: 'retry-blocked' };
     expect(decision).toEqual({
+      kind: 'allowed',
       events: [
         { ...choice, migration: 0, clusters: [PAYMENTS], locations: {} },
         { ...choice, migration: 2, clusters: [CARDS], locations: { [CARDS]: 'source' } },
@@ -293,7 +326,7 @@ describe('the retry of blocked migrations', () => {
       },
     });
 
-    expect(decision).toEqual({ denial: 'observation-unconfirmed' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'observation-unconfirmed' });
   });
 });
 
@@ -307,12 +340,14 @@ describe('Continue Without Backups', () => {
 
   it('concerns only the stalled migration by default', () => {
     expect(decideClick(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: false })).toStrictEqual({
+      kind: 'allowed',
       events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY] }],
     });
   });
 
   it('covers the rest of the request if the operator asks for that', () => {
     expect(decideClick(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: true })).toEqual({
+      kind: 'allowed',
       events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY], coversRest: true }],
     });
   });
@@ -400,9 +435,12 @@ describe('a click on an outdated card', () => {
 
     afterRendering(builder);
 
-    expect(decideClick(builder, kind, { versionToken: oldToken })).toEqual({ denial: 'stale-card' });
+    expect(decideClick(builder, kind, { versionToken: oldToken })).toEqual({
+      kind: 'denied',
+      denial: 'stale-card',
+    });
     // The same click on a current card is accepted.
-    expect(decideClick(builder, kind)).toEqual({ events: expect.any(Array) });
+    expect(decideClick(builder, kind)).toEqual({ kind: 'allowed', events: expect.any(Array) });
   });
 });
 
@@ -445,13 +483,17 @@ describe('Close Follow-Ups', () => {
   it('closes only the credential import, without a reason, although the cluster is also unmanaged', () => {
     const builder = migrate().check({ ocps: [] });
 
-    expect(close(builder, [IMPORT])).toEqual({ events: [{ ...CLOSED, followUps: [IMPORT], reason: '' }] });
+    expect(close(builder, [IMPORT])).toEqual({
+      kind: 'allowed',
+      events: [{ ...CLOSED, followUps: [IMPORT], reason: '' }],
+    });
   });
 
   it('leaves out a selected follow-up that has been fixed since, and needs no reason for it', () => {
     const builder = migrate().check({ ocps: ['sh'] });
 
     expect(close(builder, [UNMANAGED_CLUSTER, IMPORT])).toEqual({
+      kind: 'allowed',
       events: [{ ...CLOSED, followUps: [IMPORT], reason: '' }],
     });
   });
@@ -459,19 +501,23 @@ describe('Close Follow-Ups', () => {
   it('is denied if the only selected follow-up has been fixed since', () => {
     const builder = migrate().check({ ocps: ['sh'] });
 
-    expect(close(builder, [UNMANAGED_CLUSTER], 'Retired')).toEqual({ denial: 'action-unavailable' });
+    expect(close(builder, [UNMANAGED_CLUSTER], 'Retired')).toEqual({
+      kind: 'denied',
+      denial: 'action-unavailable',
+    });
   });
 
   it('needs a reason if one of the selected follow-ups is an unmanaged cluster', () => {
     const builder = migrate().check({ ocps: [] });
 
-    expect(close(builder, [UNMANAGED_CLUSTER, IMPORT])).toEqual({ denial: 'reason-missing' });
+    expect(close(builder, [UNMANAGED_CLUSTER, IMPORT])).toEqual({ kind: 'denied', denial: 'reason-missing' });
   });
 
   it('closes the follow-up of an unmanaged cluster with a reason', () => {
     const builder = migrate().check({ ocps: [] });
 
     expect(close(builder, [UNMANAGED_CLUSTER], 'Retired')).toEqual({
+      kind: 'allowed',
       events: [{ ...CLOSED, followUps: [UNMANAGED_CLUSTER], reason: 'Retired' }],
     });
   });
@@ -480,6 +526,7 @@ describe('Close Follow-Ups', () => {
     const builder = buildRequest({ target: undefined }).approve().migrate().check({ ocps: [] });
 
     expect(close(builder, [UNMANAGED_CLUSTER])).toEqual({
+      kind: 'allowed',
       events: [{ ...CLOSED, followUps: [UNMANAGED_CLUSTER], reason: '' }],
     });
   });
@@ -489,14 +536,17 @@ describe('Close Follow-Ups', () => {
 
     const decision = close(builder, [{ kind: 'location-unknown', cluster: PAYMENTS }]);
 
-    expect(decision).toEqual({ denial: 'reason-missing' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'reason-missing' });
   });
 
   it('needs no reason to confirm the end of a hand-off', () => {
     const builder = buildRequest().approve().moveOut().end('handed-off');
     const followUps: FollowUpRef[] = [{ kind: 'hand-off', cluster: PAYMENTS }];
 
-    expect(close(builder, followUps)).toEqual({ events: [{ ...CLOSED, followUps, reason: '' }] });
+    expect(close(builder, followUps)).toEqual({
+      kind: 'allowed',
+      events: [{ ...CLOSED, followUps, reason: '' }],
+    });
   });
 
   it('needs a reason for a cluster that two OCPs manage', () => {
@@ -504,7 +554,7 @@ describe('Close Follow-Ups', () => {
 
     const decision = close(builder, [{ kind: 'managed-twice', cluster: PAYMENTS }]);
 
-    expect(decision).toEqual({ denial: 'reason-missing' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'reason-missing' });
   });
 
   it('needs a reason for backups that are off', () => {
@@ -512,7 +562,7 @@ describe('Close Follow-Ups', () => {
 
     const decision = close(builder, [{ kind: 'backups-off', cluster: PAYMENTS, scope: 'pay' }]);
 
-    expect(decision).toEqual({ denial: 'reason-missing' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'reason-missing' });
   });
 
   // Only `pay` has a follow-up, so there is none to close for `crm`.
@@ -521,6 +571,6 @@ describe('Close Follow-Ups', () => {
 
     const decision = close(builder, [{ kind: 'backups-off', cluster: PAYMENTS, scope: 'crm' }], 'Retired');
 
-    expect(decision).toEqual({ denial: 'action-unavailable' });
+    expect(decision).toEqual({ kind: 'denied', denial: 'action-unavailable' });
   });
 });

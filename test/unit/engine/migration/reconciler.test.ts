@@ -80,7 +80,10 @@ describe('reconciling waiting migrations', () => {
     const { engine, id, hz, request } = await createIdleEngine(buildRequest().approve().pause());
     const listClusters = vi.spyOn(hz, 'listClusters').mockImplementationOnce(async () => {
       await appendEvents(engine, request, {
-        decide: () => ({ events: [{ type: 'started', clusters: [PAYMENTS], migration: 0 }] }),
+        decide: () => ({
+          kind: 'allowed',
+          events: [{ type: 'started', clusters: [PAYMENTS], migration: 0 }],
+        }),
       });
       return [];
     });

@@ -61,6 +61,7 @@ describe("after the requester's Slack account was deactivated", () => {
     const { engine, request } = await createEngineWithoutAda();
 
     expect(await prepareAction(engine, request, GRACE, 'approve')).toEqual({
+      kind: 'denied',
       denial: 'requester-deactivated',
     });
   });

@@ -4,7 +4,7 @@ import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
 import { WriteOutcomeUnknownError } from '../../../../src/ports/errors.ts';
 import { createIdleEngine, DISK_FULL_ERROR, failWith } from '../../../support/app/idle-engine.ts';
 
-const REMINDER = { decide: () => ({ events: [{ type: 'reminded' } as const] }) };
+const REMINDER = { decide: () => ({ kind: 'allowed', events: [{ type: 'reminded' }] }) as const };
 
 describe('appending events', () => {
   it('enqueues the request once they are stored', async () => {
