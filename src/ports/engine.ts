@@ -17,7 +17,7 @@ import type {
 } from '../domain/request/takeover-prompts.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
 import type { OcpDescription } from './ocp-client.ts';
-import type { StoredRequest } from './storage.ts';
+import type { OpenResult, StoredRequest } from './storage.ts';
 
 /** How long a slash command waits for one OCP. */
 export const COMMAND_TIMEOUT_MS = 5_000;
@@ -44,10 +44,8 @@ interface RequestUseCases {
    * @throws {OcpError} If the OCP is unreachable.
    */
   checkSecrets(check: SecretCheck): Promise<SecretCheckResult>;
-  /** Opens a request. If another one has locked one of its clusters, returns that one as `busy`. */
-  submitRequest(
-    submission: RequestSubmission,
-  ): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }>;
+  /** Opens a request, unless another one has locked one of its clusters. */
+  submitRequest(submission: RequestSubmission): Promise<OpenResult>;
   /**
    * Returns what a user must see and enter to confirm an action, or why it is denied. It stores nothing.
    *

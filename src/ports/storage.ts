@@ -50,18 +50,26 @@ export interface CursorStore {
   saveCursor(id: string, cursor: Cursor): Promise<void>;
 }
 
+/** The request that was opened or, if one of its clusters is busy, the other request that has locked it. */
+export type OpenResult =
+  | { readonly kind: 'opened'; readonly stored: StoredRequest }
+  | { readonly kind: 'busy'; readonly lockHolder: MigrationRequest };
+
+/** Whether events were appended or refused because of a concurrent change, and the request as it is stored now. */
+export interface AppendResult {
+  readonly kind: 'appended' | 'conflict';
+  readonly stored: StoredRequest;
+}
+
 /** The event store for requests. A write is durable once it resolves. */
 export interface RequestStore extends CursorStore {
-  /** Atomically creates a request. If another request has locked one of its clusters, returns that one as `busy`. */
-  open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }>;
+  /** Atomically creates a request, unless another one has locked one of its clusters. */
+  open(id: string, event: RequestEvent): Promise<OpenResult>;
   /**
-   * Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`.
+   * Appends events if the request still equals `expected`, and otherwise reports a conflict.
    * An archived request becomes active again, as when a slow check has found a follow-up.
    */
-  append(
-    expected: MigrationRequest,
-    events: readonly RequestEvent[],
-  ): Promise<{ appended: StoredRequest } | { conflict: StoredRequest }>;
+  append(expected: MigrationRequest, events: readonly RequestEvent[]): Promise<AppendResult>;
   /** Reads an active or archived request; `undefined` if it does not exist. */
   read(id: string): Promise<StoredRequest | undefined>;
   /** Lists the requests that are not archived yet, oldest first. */

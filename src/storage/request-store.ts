@@ -120,23 +120,23 @@ export async function openRequestStore(
         // No other request may have locked one of the clusters. That cannot be ruled out if a file is unreadable.
         const lockKeys = listLockKeys(foldRequest(id, [event]));
         const activeRequests = await listActive(throwUnreadableRequest);
-        const busy = activeRequests.find((request) => holdsAnyLock(request, lockKeys));
-        if (busy !== undefined) return { busy };
+        const lockHolder = activeRequests.find((request) => holdsAnyLock(request, lockKeys));
+        if (lockHolder !== undefined) return { kind: 'busy', lockHolder };
 
         const file = validate(requestSchema, { id, events: [event], cursor: { postedSeq: 0 } });
-        return { opened: await write(file, [event]) };
+        return { kind: 'opened', stored: await write(file, [event]) };
       }),
 
     append: (expected, newEvents) =>
       writeQueue.add(async () => {
         // Events that were decided on an outdated state are refused.
         const current = await readOrThrow(expected.id);
-        if (!isDeepStrictEqual(current.request, expected)) return { conflict: current };
+        if (!isDeepStrictEqual(current.request, expected)) return { kind: 'conflict', stored: current };
 
         const added = newEvents.map((event) => validate(eventSchema, event));
         const request = added.reduce(applyEvent, current.request);
         const events = [...current.events, ...added];
-        return { appended: await write({ ...current, events, request }, newEvents) };
+        return { kind: 'appended', stored: await write({ ...current, events, request }, newEvents) };
       }),
 
     async listEnded(limit, cluster) {

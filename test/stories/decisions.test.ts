@@ -28,9 +28,9 @@ describe('a submission', () => {
       ]);
 
       const request = story.getRequest();
-      expect(first).toMatchObject({ opened: { request } });
-      expect(repeated).toMatchObject({ opened: { request } });
-      expect(other).toMatchObject({ busy: request });
+      expect(first).toMatchObject({ kind: 'opened', stored: { request } });
+      expect(repeated).toMatchObject({ kind: 'opened', stored: { request } });
+      expect(other).toMatchObject({ kind: 'busy', lockHolder: request });
       // Neither the repetition nor the other form has left secrets behind.
       expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
     }));

@@ -49,8 +49,8 @@ export async function appendEvents<Reason = never>(
   });
 
   // Someone else has changed the request first, so the decision is made again on the current state.
-  if ('conflict' in result) return appendEvents(engine, result.conflict.request, options);
+  if (result.kind === 'conflict') return appendEvents(engine, result.stored.request, options);
 
   engine.scheduler.enqueue(request.id);
-  return { request: result.appended.request };
+  return { request: result.stored.request };
 }

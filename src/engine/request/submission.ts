@@ -2,9 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import type { RequestEvent } from '../../domain/events/events.ts';
-import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSubmission } from '../../ports/engine.ts';
-import type { StoredRequest } from '../../ports/storage.ts';
+import type { OpenResult } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 import { addSecrets } from '../secrets/request-secrets.ts';
 
@@ -14,13 +13,13 @@ const ID_CODE_LENGTH = 6;
 /**
  * Stores the secrets and opens the request.
  *
- * @returns The `opened` request, or as `busy` another request that has locked one of its clusters.
+ * @returns The opened request, or another request that has locked one of its clusters.
  * @throws {StorageError} If the request was not stored. Its secrets are deleted again.
  */
 export async function submitRequest(
   engine: EngineContext,
   { viewId, spec, secrets }: RequestSubmission,
-): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }> {
+): Promise<OpenResult> {
   // The secrets come first, so that the request never exists without them.
   const id = deriveRequestId(viewId);
   await addSecrets(engine.secretStore, id, secrets);
@@ -28,19 +27,21 @@ export async function submitRequest(
   // An error is held back until it is clear whether the request exists all the same.
   const at = engine.clock.now().toISOString();
   const event: RequestEvent = { type: 'requested', at, actor: spec.requester, spec };
-  const result = await engine.requestStore.open(id, event).catch((error: unknown) => ({ error }));
+  const result = await engine.requestStore
+    .open(id, event)
+    .catch((error: unknown) => ({ kind: 'failed', error }) as const);
 
   // A write that has failed may still have stored the request, which would get no card unless it is enqueued.
   engine.scheduler.enqueue(id);
 
   // The request may exist although this call has not opened it: the form was submitted twice, or only the write's
   // acknowledgment was lost. That counts as a success, and the secrets stay.
-  const opened = 'opened' in result ? result.opened : await engine.requestStore.read(id);
-  if (opened !== undefined) return { opened };
+  const stored = result.kind === 'opened' ? result.stored : await engine.requestStore.read(id);
+  if (stored !== undefined) return { kind: 'opened', stored };
 
   // There is no request, because a cluster is locked or the write has failed, so nothing needs the secrets.
   await engine.secretStore.delete(id);
-  if ('error' in result) throw result.error;
+  if (result.kind === 'failed') throw result.error;
   return result;
 }
 

@@ -80,9 +80,9 @@ async function submitOrReportConflict(
   submission: RequestSubmission,
 ): Promise<ModalResponse | undefined> {
   const result = await slack.engine.submitRequest(submission);
-  if ('opened' in result) return undefined;
+  if (result.kind === 'opened') return undefined;
 
-  const lockingRequest = result.busy;
+  const lockingRequest = result.lockHolder;
   slack.log.warn('denied', {
     request: lockingRequest.id,
     user: submission.spec.requester,

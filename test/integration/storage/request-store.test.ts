@@ -111,8 +111,8 @@ describe('a new request', () => {
   it('finds its cluster busy if a simultaneous request came first', async () => {
     const [first, second] = await Promise.all([open(C, 'cart'), open(D, 'cart')]);
 
-    expect(first).toMatchObject({ opened: { id: C } });
-    expect(second).toMatchObject({ busy: { id: C } });
+    expect(first).toMatchObject({ kind: 'opened', stored: { id: C } });
+    expect(second).toMatchObject({ kind: 'busy', lockHolder: { id: C } });
   });
 
   it('cannot reuse the ID of an archived one', async () => {
@@ -153,7 +153,7 @@ describe('a change', () => {
   it('conflicts if the expected request differs from the stored one, even with the same number of events', async () => {
     const otherVersion = { ...(await readRequest(A)), requestedAt: '' };
 
-    expect(await store.append(otherVersion, [buildApprovedEvent()])).toHaveProperty('conflict');
+    expect(await store.append(otherVersion, [buildApprovedEvent()])).toHaveProperty('kind', 'conflict');
   });
 
   it('survives a simultaneous cursor update, and wins over a later change to the same version', async () => {
@@ -231,7 +231,7 @@ describe('a write that fails', () => {
 
     await expect(open(C, 'cart')).rejects.toBe(OUTAGE_ERROR);
 
-    expect(await open(D, 'cart')).toHaveProperty('opened');
+    expect(await open(D, 'cart')).toHaveProperty('kind', 'opened');
   });
 
   it('leaves a request unchanged, so that the event can be appended again', async () => {
@@ -239,7 +239,7 @@ describe('a write that fails', () => {
 
     await expect(cancel(A)).rejects.toBe(OUTAGE_ERROR);
 
-    expect(await cancel(A)).toHaveProperty('appended.request.seq', 2);
+    expect(await cancel(A)).toMatchObject({ kind: 'appended', stored: { request: { seq: 2 } } });
   });
 
   it('does not lose the request that was to be archived', async () => {
@@ -274,7 +274,7 @@ describe('a write with an unknown outcome', () => {
       throw UNKNOWN_OUTCOME_ERROR;
     };
 
-    expect(await cancel(A)).toHaveProperty('appended.request.seq', 2);
+    expect(await cancel(A)).toMatchObject({ kind: 'appended', stored: { request: { seq: 2 } } });
   });
 
   it('stays unknown until that same file can be read', async () => {

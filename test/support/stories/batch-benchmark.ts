@@ -75,8 +75,8 @@ async function submitBatch(world: World, clusterKeys: readonly string[]): Promis
   const migrations = clusterKeys.map((key) => [key]);
   const submission = await fillForm(world, { migrations: [] }, migrations);
   const result = await world.bot.getEngine()?.submitRequest(submission);
-  if (result === undefined || 'busy' in result) throw new Error('The request was not opened.');
-  return result.opened.request.id;
+  if (result?.kind !== 'opened') throw new Error('The request was not opened.');
+  return result.stored.request.id;
 }
 
 /** Returns a list that grows whenever a migration ends, by the number of calls since the previous one ended. */

@@ -37,8 +37,8 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
   const submit = async () => world.bot.getEngine()?.submitRequest(submission);
   // Slack may deliver a submission twice.
   const result = await submit().then(submit);
-  if (result === undefined || 'busy' in result) throw new Error('The request was not opened.');
-  return result.opened.request.id;
+  if (result?.kind !== 'opened') throw new Error('The request was not opened.');
+  return result.stored.request.id;
 }
 
 /**

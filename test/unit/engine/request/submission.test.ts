@@ -30,7 +30,7 @@ describe('a submission', () => {
     const result = await submitRequest(engine, SUBMISSION);
 
     const idsWithSecrets = await secretStore.listIds();
-    expect(result).toHaveProperty('opened');
+    expect(result).toHaveProperty('kind', 'opened');
     expect(idsWithSecrets).toHaveLength(1);
     expect(scheduler.enqueue).toHaveBeenLastCalledWith(...idsWithSecrets);
   });
