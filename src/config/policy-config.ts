@@ -35,14 +35,14 @@ function validateTimezone(zone: string): string | undefined {
 
 function validateOffPeak(text: string): string | undefined {
   const result = parseOffPeak(text);
-  if (!('invalidEntry' in result)) return undefined;
-  return `"${result.invalidEntry}" is not a list of days and one time window, such as Mon-Fri 22:00-06:00.`;
+  if (result.kind === 'valid') return undefined;
+  return `"${result.entry}" is not a list of days and one time window, such as Mon-Fri 22:00-06:00.`;
 }
 
 function validateFreeze(text: string): string | undefined {
   const result = parseFreeze(text, 'UTC');
-  if (!('invalidEntry' in result)) return undefined;
-  return `"${result.invalidEntry}" is not a date or a date range, such as 2026-12-24..2027-01-02.`;
+  if (result.kind === 'valid') return undefined;
+  return `"${result.entry}" is not a date or a date range, such as 2026-12-24..2027-01-02.`;
 }
 
 export const policyEnvSchema = z.object({
@@ -76,7 +76,7 @@ export function toCalendar(settings: z.infer<typeof policyEnvSchema>): Calendar 
   // The schema has already rejected invalid values, so a parse failure here means that the setting is unset.
   return {
     timezone,
-    offPeak: 'invalidEntry' in offPeak ? undefined : offPeak,
-    freeze: 'invalidEntry' in freeze ? [] : freeze,
+    offPeak: offPeak.kind === 'valid' ? offPeak.entries : undefined,
+    freeze: freeze.kind === 'valid' ? freeze.entries : [],
   };
 }

@@ -87,7 +87,9 @@ export function isValidTimezone(timezone: string): boolean {
 }
 
 /** The entries of a setting, or the text of the first one that is invalid. */
-type ParsedEntries<T> = readonly T[] | { readonly invalidEntry: string };
+type ParsedEntries<T> =
+  | { readonly kind: 'valid'; readonly entries: readonly T[] }
+  | { readonly kind: 'invalid'; readonly entry: string };
 
 /** Parses off-peak hours such as `Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00`, or returns the invalid entry. */
 export function parseOffPeak(text: string): ParsedEntries<DayWindow> {
@@ -114,9 +116,10 @@ function parseList<T extends { readonly from: Date | number }>(
     .map((entry) => entry.trim());
 
   const invalidEntry = entries.find((entry) => parseEntry(entry).length === 0);
-  if (invalidEntry !== undefined) return { invalidEntry };
+  if (invalidEntry !== undefined) return { kind: 'invalid', entry: invalidEntry };
 
-  return sortBy(entries.flatMap(parseEntry), ({ from }) => Number(from));
+  const sortedEntries = sortBy(entries.flatMap(parseEntry), ({ from }) => Number(from));
+  return { kind: 'valid', entries: sortedEntries };
 }
 
 /** Parses a date, or a range that includes the whole of its last day. Returns an empty list if it is invalid. */

@@ -189,24 +189,30 @@ describe('parsing off-peak hours', () => {
     { mistake: 'the same start and end', entry: 'Mon 22:00-22:00' },
     { mistake: 'nothing but the space after the semicolon', entry: '' },
   ])('names the invalid entry if it has $mistake', ({ entry }) => {
-    expect(parseOffPeak(`Mon 01:00-02:00; ${entry}`)).toEqual({ invalidEntry: entry });
+    expect(parseOffPeak(`Mon 01:00-02:00; ${entry}`)).toEqual({ kind: 'invalid', entry });
   });
 });
 
 describe('parsing change freezes', () => {
   it('sorts the entries, includes the whole last day of each, and allows a final semicolon', () => {
-    expect(parseFreeze('2026-12-24..2027-01-02; 2026-11-11;', 'UTC')).toEqual([
-      buildRange('2026-11-11T00:00Z', '2026-11-12T00:00Z'),
-      buildRange('2026-12-24T00:00Z', '2027-01-03T00:00Z'),
-    ]);
+    expect(parseFreeze('2026-12-24..2027-01-02; 2026-11-11;', 'UTC')).toEqual({
+      kind: 'valid',
+      entries: [
+        buildRange('2026-11-11T00:00Z', '2026-11-12T00:00Z'),
+        buildRange('2026-12-24T00:00Z', '2027-01-03T00:00Z'),
+      ],
+    });
   });
 
   it('freezes from one local midnight to the next, even on the days when the clocks change', () => {
     // Berlin is at UTC+2 between these two days, and otherwise at UTC+1. They have 23 and 25 hours.
-    expect(parseFreeze('2026-03-29; 2026-10-25', 'Europe/Berlin')).toEqual([
-      buildRange('2026-03-28T23:00Z', '2026-03-29T22:00Z'),
-      buildRange('2026-10-24T22:00Z', '2026-10-25T23:00Z'),
-    ]);
+    expect(parseFreeze('2026-03-29; 2026-10-25', 'Europe/Berlin')).toEqual({
+      kind: 'valid',
+      entries: [
+        buildRange('2026-03-28T23:00Z', '2026-03-29T22:00Z'),
+        buildRange('2026-10-24T22:00Z', '2026-10-25T23:00Z'),
+      ],
+    });
   });
 
   it.each<{ mistake: string; entry: string }>([
@@ -216,7 +222,7 @@ describe('parsing change freezes', () => {
     { mistake: 'an end before its start', entry: '2026-12-24..2026-12-20' },
     { mistake: 'three dates', entry: '2026-12-24..2026-12-25..2026-12-26' },
   ])('names the invalid entry if it has $mistake', ({ entry }) => {
-    expect(parseFreeze(entry, 'UTC')).toEqual({ invalidEntry: entry });
+    expect(parseFreeze(entry, 'UTC')).toEqual({ kind: 'invalid', entry });
   });
 });
 
