@@ -23,14 +23,17 @@ export function observeForAction(
   // Standbys move out first, and the clusters may have switched roles since the approval.
   const clusters = sortBy(migration.clusters, (key) => (isStandby(migration, reports, key) ? 0 : 1));
 
-  // If the action could leave a cluster with two managers, the user is told which OCPs cannot rule that out. The OCP
-  // that is to receive the cluster is not among them, because no one can continue without it.
+  // If the action could leave a cluster with two managers, the user is told which OCPs cannot rule that out. The
+  // competing OCP is the one that may still have the cluster, such as the target in a rollback, and the other one is to
+  // receive it. That one is not listed, because no one can continue without it.
   const competingRole = findCompetingOcp(migration, kind);
   let unreachableOcps: string[] = [];
   if (competingRole !== undefined) {
     const receivingOcpName = competingRole === 'source' ? request.spec.target : request.spec.source;
     unreachableOcps = inconclusiveOcps.filter((ocpName) => ocpName !== receivingOcpName);
   }
+
+  // If the user continues without the OCP of the open operation, the decision must record that it abandons that OCP.
   const isOperationOcpUnreachable =
     migration.operation.kind !== 'none' && unreachableOcps.includes(getResponsibleOcp(context));
 

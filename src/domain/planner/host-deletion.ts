@@ -33,6 +33,9 @@ export function observeHosts(
   observation: DetailedObservation,
 ): { readonly hosts?: HostObservation; readonly hostWait?: Timer | undefined } {
   const { request, migration, snapshot, memory, timeouts, monotonicMs } = context;
+
+  // Hosts are checked only for clusters that have moved out, and not during an operation, a rollback or a stall with
+  // another reason. Without a check, nothing shows that the hosts are gone, so a running timer is kept.
   const clusterKeys = listClustersForHostCheck(migration);
   if (clusterKeys.length === 0) return { hostWait: memory.hostWait };
 
@@ -46,7 +49,8 @@ export function observeHosts(
   const failure = 'failure' in result ? { ...result.failure, ocp: request.spec.source } : undefined;
   const remaining = readRemainingHosts(context, clusterSpecs, inventory);
 
-  // Time the wait. The number of deletion requests is part of the timer's condition, so each request restarts it.
+  // Time the wait for the hosts that block, which are those that are neither offline nor retained. The number of
+  // deletion requests is part of the timer's condition, so each request restarts it.
   let hostWait: Timer | undefined;
   let waitedMs = 0;
   if (remaining.some(isBlockingHost)) {
@@ -55,6 +59,7 @@ export function observeHosts(
     waitedMs = snapshot.startedAt - hostWait.since;
   }
 
+  // The table repeats the deletion request after a short wait, and gives up on the hosts after a long one.
   const hosts = {
     remaining,
     isRepeatDue: waitedMs >= timeouts.hostDeletionRepeatMs,
@@ -84,14 +89,16 @@ function readRemainingHosts(
     });
   }
 
-  // Another OCP may use one of the hosts. The others are read only if, going by the source alone, one would be deleted.
+  // Another OCP may use one of the hosts, which must then not be deleted. The first classification has no other OCP's
+  // lists, so it goes by the source alone. Only if it would delete a host are the others read.
   const needsOtherOcps = classifyHosts([]).some(({ disposition }) => disposition.kind === 'delete');
   const otherOcps = ocpNames
     .filter((ocpName) => needsOtherOcps && ocpName !== source)
     .map((ocpName) => toReadSource(context, ocpName, { isRequired: false }));
   const listings = readListingsWithHosts(snapshot, otherOcps);
 
-  // An unreadable target holds up the deletion, but an unreadable third OCP does not.
+  // An unreadable target holds up the deletion, but an unreadable third OCP does not. The cluster would otherwise stay
+  // unmanaged because of an OCP that has no part in the migration.
   return classifyHosts(omitUnreadableThirdOcps(listings, target));
 }
 
@@ -132,13 +139,14 @@ function readInventory(
   const { request, migration, snapshot } = context;
   const { source } = request.spec;
 
-  // Hosts are deleted only while the source confirms that it has released their cluster.
+  // Hosts are deleted only while the source confirms that it has released their cluster. `inconclusiveOcps` are the
+  // OCPs that have given no clear answer about the clusters, and `explanation` says why.
   if (inconclusiveOcps?.includes(source)) throw new UnknownFactError(explanation);
   const hosts = read(snapshot, { kind: 'hosts', ocp: source });
 
-  // An empty cluster list is no such confirmation while a host that is not offline still runs the cluster.
-  // Clusters whose hosts were already seen gone are left out. An unknown inventory no longer delays their takeover,
-  // so doubting the list would hide that one of their hosts is back.
+  // An empty cluster list is no such confirmation while a host that is not offline still runs the cluster. This doubt
+  // does not apply to a `confirmed` cluster, whose hosts were already seen gone. Such a cluster is taken over even if
+  // the inventory is unknown, so throwing would not stop it, and would only hide that one of its hosts is back.
   const awaitedKeys = listClustersForHostCheck(migration).filter(
     (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
   );

@@ -48,13 +48,19 @@ export function locateClusters(context: PlannerContext): ObservationResult {
     locations,
     inconclusiveOcps,
     explanation,
+    // The task to follow, and whether the open operation's OCP lists its cluster, show how far that operation is.
     task: selectTask(migration, locations, tasks),
     isListed: isOperationClusterListed(migration, sourceAndTarget),
+    // A cluster that has just arrived must reach a stable status before the migration ends.
     busyState: findBusyState(migration, sourceAndTarget),
+    // Only with this confirmation may a migration end as `not-migrated`.
     areAllInSource: sourceReports.every(({ presence }) => isManaging(presence)),
+    // These two only explain a stall or a result: who else has a cluster, and what an aborted task has left behind.
     thirdOcp: firstElsewhere && { ocp: firstElsewhere.ocp, cluster: firstElsewhere.key },
     leftover: findLeftover(sourceAndTarget),
+    // While someone runs a task in the other OCP, a cluster may be about to move.
     isUnconfirmed: hasCompetingTask(migration, tasks),
+    // Changed sightings, and clusters that have left the source and returned unseen, are stored before the next step.
     unstoredEvents: [...sightingEvents, ...listReturns(migration, sourceAndTarget)],
   };
 
@@ -64,6 +70,7 @@ export function locateClusters(context: PlannerContext): ObservationResult {
     inconclusiveOcps,
     missingClusters: listMissingClusters(migration, sourceAndTarget),
     thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
+    // A cluster that reports no stable status now keeps its last one.
     databaseStates: { ...memory.databaseStates, ...getDatabaseStates(sourceAndTarget) },
     consoleTask: findConsoleTask(migration, sourceAndTarget),
     locatedAt: monotonicMs,
@@ -80,15 +87,17 @@ function listSoughtClusters(
   { request, migration, isForAction }: PlannerContext,
   reports: readonly PresenceReport[],
 ): readonly ClusterSpec[] {
-  // All are sought before a user's action, and after an operator has continued without a third OCP. That OCP may come
-  // back with a cluster, even if the target has it by then.
+  // Normally, a cluster that the source or the target has is not sought elsewhere. But all are sought before a user's
+  // action, and after an operator has continued without a third OCP. That OCP may come back with a cluster, even if the
+  // target has it by then.
   const { source, target } = request.spec;
   const isThirdOcpDoubted = migration.history.doubtedOcps?.some(
     (ocpName) => ocpName !== source && ocpName !== target,
   );
   if (isForAction || isThirdOcpDoubted) return migration.clusterSpecs;
 
-  // Otherwise, only those that may be in neither the source nor the target are sought.
+  // Otherwise, only those that may be in neither the source nor the target are sought. An unknown location counts only
+  // once the migration is in progress. Before that, it is just an outage of one of the two.
   return migration.clusterSpecs.filter((clusterSpec) => {
     const location = resolveReports(migration, reports, getClusterKey(clusterSpec));
     return location === 'none' || (location === 'unknown' && mayHaveLeftSource(migration));
@@ -106,9 +115,11 @@ function resolveLocations(
   reports: readonly PresenceReport[],
   contested: readonly PresenceReport[],
 ): ClusterLocations {
-  // There is one exception. Suppose that `payments` is recorded in a third OCP, and someone moves it out there. If it
-  // was that OCP's last cluster, the list is now empty. Doubting that list would hide that `payments` is unmanaged, so
-  // it is believed until the move is recorded. From then on, the sighting holds up a takeover again.
+  // A contested report normally casts doubt, even if it is an empty list, because that OCP may be restarting. The
+  // exception is an empty list while the cluster is not recorded as unmanaged yet. Suppose that `payments` is recorded
+  // in a third OCP, and someone moves it out there. If it was that OCP's last cluster, the list is now empty. Doubting
+  // that list would hide that `payments` is unmanaged, so it is believed until the move is recorded. From then on, the
+  // sighting holds up a takeover again.
   const doubts = contested.filter(({ key, presence }) => {
     const isRecordedAsUnmanaged = migration.knownLocations[key] === 'none';
     return isRecordedAsUnmanaged || !hasEmptyList(presence);

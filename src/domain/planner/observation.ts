@@ -42,6 +42,7 @@ function observeLists(context: PlannerContext): ObservationResult {
 /** Returns an observation without locations, and forgets what the last cluster lists showed. It reads nothing. */
 function skipLists(context: PlannerContext): ObservationResult {
   return {
+    // Without reports, no sighting changes. But an earlier one may still have to be stored.
     observation: { locations: {}, reports: [], unstoredEvents: trackSightings(context, []).events },
     memory: {
       locations: {},
@@ -64,10 +65,12 @@ function observeTask(
   operation: TaskOperation,
   ocpTask: Task | undefined,
 ): ObservationResult {
+  // If OCP does not show the task, its result must be inferred from the cluster lists.
   if (ocpTask === undefined) return observeListsWithTask(context, operation, undefined);
   const task = toObservedTask(context, operation, ocpTask);
 
-  // If the task has failed, was rolled back or has an unknown state, only the lists show where the cluster is.
+  // If the task has failed, was rolled back or has an unknown state, only the lists show where the cluster is. The
+  // observation gets the task as the table needs it, and the memory gets OCP's details for the status.
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
   if (!isProgressing) {
     const { observation, memory } = observeListsWithTask(context, operation, task);
@@ -79,7 +82,8 @@ function observeTask(
     ? observeListsWithTask(context, operation, task)
     : skipLists(context);
 
-  // The task is set in either case, because `debounce` removes it while the lists show something unexpected.
+  // The task is set in either case: `skipLists` has none, and `debounce` removes it while the lists show something
+  // unexpected. OCP has just reported this task itself, so that doubt does not apply to it.
   return { observation: { ...observation, task }, memory: { ...memory, task: ocpTask } };
 }
 
@@ -189,6 +193,7 @@ function toUnconfirmed(context: PlannerContext, observation: DetailedObservation
   return {
     ...observation,
     locations: Object.fromEntries(clusters.map((key) => [key, 'unknown' as const])),
+    // This says whether the open operation's OCP lists its cluster, which would confirm that operation.
     isListed: undefined,
     task: undefined,
     isUnconfirmed: true,

@@ -34,6 +34,8 @@ const DEFERRAL = { type: 'operation-deferred' } as const;
  */
 export function planMoveOut(context: PlannerContext, operation: Operation): Plan {
   const { request, migration } = context;
+
+  // The first move-out is Moveout's own first one, even if someone has already moved a standby out in the console.
   const isFirstMoveOut = needsPreparation(migration);
 
   // Some OBProxies must leave the source before their clusters. The first move-out waits for that, and a later one
@@ -51,7 +53,8 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
     if (preparationPlan !== undefined) return preparationPlan;
   }
 
-  // A host that has begun to run something else since the approval is recorded as retained before anything is sent.
+  // A host that has begun to run something else since the approval is recorded as retained before anything is sent. The
+  // lists of the other OCPs show that too, but a third OCP that is down does not hold up the move-out.
   const clusterSpec = getClusterSpec(migration, operation.cluster);
   const facts = readCurrentFacts(context, clusterSpec);
   const { cluster } = facts;
@@ -60,21 +63,25 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   const retention = retainHostsInUse(hosts);
   if (retention !== undefined) return store(retention);
 
-  // Store the intent, and send the move-out. An old OCP cannot delete hosts with it, so there the intent does not count
-  // as a request to delete them.
+  // Store the intent, and send the move-out. An old OCP has no move-out options and cannot delete hosts with it, so
+  // there the intent does not count as a request to delete them.
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
   const intent: MigrationEvent = {
     type: 'operation-intended',
     intent: operation,
     lastTaskId: readLastTaskId(context.snapshot, cluster),
     clusterId: cluster.id,
+    // While the cluster is unmanaged, no OCP reports its status, so users are shown this one.
     status: cluster.status,
     hostsToDelete: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
+    // An empty host list is normally doubted. This says that it is to be expected after the deletion.
     hasOnlyTheseHosts: isWholeInventory(context, deletable) ? true : undefined,
   };
   const params = {
     deleteHostIds: deletable.map(({ id }) => id),
+    // OCP cannot run the task's steps on an offline host.
     skipHostIds: cluster.hosts.filter(isOffline).map(({ id }) => id),
+    // An OBProxy that stays in the source may still ask it for the cluster's address.
     keepClusterInfo: shouldKeepClusterInfo(request.spec, clusterSpec, cluster),
   };
   const write: Write = { kind: 'move-out', ocp: request.spec.source, clusterId: cluster.id, params };
@@ -111,13 +118,19 @@ function planStrategySave(
 
   // The full settings can contain storage keys, so they are saved with the secrets.
   const cluster = getClusterKey(clusterSpec);
+  // The full settings can contain storage keys, so they are saved with the secrets. That replaces the saved settings of
+  // the same scopes and keeps all others, so an empty report erases nothing.
   const commands: Command[] = [{ kind: 'save-backups', cluster, strategies: report.strategies }];
 
-  // The events have only a summary of each strategy, which is updated if it has changed. A cluster that has left the
-  // source and returned has lost its strategies that way, so they do not count as deleted.
+  // The events have a summary of each strategy, and those summaries say which ones are to be recreated. Normally, a
+  // recorded strategy that the source no longer has was deleted by a user, so `mergeStrategies` drops it. But if the
+  // cluster has left the source before (`departed`) and returned, that move-out has deleted its strategies. They are
+  // still wanted, so the merge keeps them.
   const recorded = listPreviousStrategies(history, clusterSpec);
   const hasReturned = history.departed.includes(cluster);
   const strategies = mergeStrategies(recorded, report, hasReturned);
+
+  // An event is needed only if the summaries have changed.
   if (JSON.stringify(strategies) !== JSON.stringify(recorded)) {
     commands.push({ kind: 'store', events: [{ type: 'strategies-read', cluster, strategies }] });
   }
@@ -138,7 +151,9 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
     return store({ type: 'stalled', reason: 'rejected', failure: precheck.failure });
   }
 
-  // An earlier takeover may have left a record behind, whose task must not be mistaken for that of this takeover.
+  // If the response is lost, Moveout takes a task with an ID above `lastTaskId` for its own. Normally this OCP has no
+  // task for the cluster yet. But an earlier takeover may have left a record behind, whose task must not be mistaken
+  // for that of this takeover.
   const entries = read(snapshot, { kind: 'clusters', ocp: ocpName });
   const leftover = entries.find((entry) => getClusterKey(entry) === key);
   const lastTaskId = leftover === undefined ? 0 : readLastTaskId(snapshot, leftover);

@@ -44,15 +44,17 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
     return store({ type: 'started', clusters: orderStandbysFirst(migration, checkedClusters) });
   }
 
-  // A host that runs something else is retained, and so is one whose use is unknown because an OCP is unreachable.
-  // The latter happens only without a target: with one, the preflight checks have waited for that OCP.
+  // A host that was approved for deletion is retained if it runs something else, or if its use is unknown because an
+  // OCP is unreachable. The latter happens only without a target: with one, the preflight checks have waited for that
+  // OCP.
   const hosts = checkedClusters.flatMap(({ clusterSpec, facts }) =>
     listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
   );
   const retention = retainHostsInUse(hosts) ?? retainUnknownHosts(hosts);
   if (retention !== undefined) return store(retention);
 
-  // Each cluster's credentials are delivered in turn, unless the requester has exported them in the console.
+  // The move-out deletes the cluster's credentials from the source, so the requester gets them first, one cluster at a
+  // time. `credentialFiles` has those already delivered. None is needed if they were exported in the console.
   const undelivered = checkedClusters.find(
     ({ clusterSpec }) => !(getClusterKey(clusterSpec) in migration.history.credentialFiles),
   );
@@ -80,12 +82,15 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   const { migration, memory, timeouts, monotonicMs } = context;
   const { stallReason, history } = migration;
   const previousFailure = history.stall?.failure;
+
+  // `blocked` means that a check has failed, and `rejected` that OCP has refused an operation. The checks say nothing
+  // about any other stall.
   if (stallReason !== 'blocked' && stallReason !== 'rejected') return undefined;
 
   // An operator decides once a cluster has left, and also after a failed login, whose repetition could lock the account.
   if (mayHaveLeftSource(migration) || isFailedLogin(previousFailure)) return undefined;
 
-  // Until the next check is due, the migration is only observed.
+  // Until the next check is due, the migration is only observed. The first such poll starts the timer.
   const { recheckTimerStartedAt = monotonicMs } = memory;
   if (monotonicMs - recheckTimerStartedAt < timeouts.blockedRecheckMs) {
     return { waitMs: timeouts.stalledPollMs, memory: { recheckTimerStartedAt } };
@@ -163,6 +168,8 @@ function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedClu
     together: context.migration.clusters,
     target,
   });
+
+  // A blocker that `isUnread` may only be due to an OCP that cannot be read at the moment, so it is retried.
   const blocker = findings.find((finding) => finding.level === 'blocker');
   if (blocker?.isUnread) throw new UnknownFactError(blocker.failure);
   if (blocker !== undefined) return blocker.failure;
@@ -175,6 +182,7 @@ function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedClu
     });
   }
 
+  // The remaining checks are about the takeover, which a request without a target does not have.
   return target === undefined ? undefined : findTakeoverBlocker(context, clusterSpec, facts.cluster);
 }
 
@@ -196,7 +204,9 @@ function findTakeoverBlocker(
   const proxyBlocker = findProxyBlocker(context, clusterSpec, current);
   if (proxyBlocker !== undefined) return proxyBlocker;
 
-  // The target's precheck gets the current role, because primary and standby may have switched since the approval.
+  // The target's precheck gets the current role, because primary and standby may have switched since the approval. It
+  // objects to a standby whose primary it lacks. `clusterCount` tells whether that primary moves along, and so will
+  // come first.
   const stage: PrecheckStage = {
     kind: 'before-move-out',
     clusterCount: context.migration.clusterSpecs.length,
@@ -220,14 +230,16 @@ function findProxyBlocker(
   const approvedNames = clusterSpec.proxyClusters;
   const currentNames = listLinkedProxies([current]);
 
-  // A request can approve an OBProxy without naming it, as those of version 4 did. `proxied` alone does not show that,
-  // because it has every cluster whose proxyro password was supplied.
+  // Normally, the spec names the approved OBProxies. A request from Moveout 4 recorded no names, and only has
+  // `hasUnwatchedProxy`. Its `proxied` list then says which clusters may use that OBProxy. In any other request, that
+  // list approves nothing, because it has every cluster whose proxyro password was supplied.
   const hasUnnamedProxy = spec.hasUnwatchedProxy && spec.proxied?.includes(cluster);
   const hasNamedProxy = approvedNames !== undefined && approvedNames.length > 0;
   const hasApprovedProxy = hasNamedProxy || hasUnnamedProxy;
 
   if (currentNames === undefined) {
-    // If the form could not read the list either, the approvers were warned, and waiting for it might never end.
+    // The OBProxies cannot be read now. If the form could not read them either, the approvers were warned, and waiting
+    // might never end. If the approvers saw one, they already know that the cluster uses an OBProxy. Both cases pass.
     if (approvedNames === undefined || hasApprovedProxy) return undefined;
 
     // The approvers saw no OBProxy, and the unreadable list could hide a new one.
@@ -235,7 +247,8 @@ function findProxyBlocker(
     throw new UnknownFactError({ cause: { code: 'proxies-unreported', ocp, cluster }, ocp });
   }
 
-  // Without recorded names, the approval of an unnamed OBProxy covers any.
+  // Each current OBProxy must be one that the spec names. If the form could not read any names, only the approval of an
+  // unnamed OBProxy covers it.
   const isApproved = (name: string) =>
     approvedNames === undefined ? hasUnnamedProxy : approvedNames.includes(name);
   return currentNames.every(isApproved) ? undefined : { cause: { code: 'proxy-linked', cluster } };

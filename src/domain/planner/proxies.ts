@@ -21,7 +21,8 @@ export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
   const group = getGroup(context);
   const proxies = listProxiesInSource(context, group);
 
-  // If Moveout has already asked, it only polls the source's lists, until `planProxyDeadline` ends the wait.
+  // If Moveout has already asked, it only polls the source's lists, until the OBProxies have left or
+  // `planProxyDeadline` ends the wait. Waiting for a user is no delay, so an earlier one is cleared.
   if (request.proxyWait?.migration === index) {
     if (proxies.length === 0) return store({ type: 'proxies-left' });
     return { waitMs: timeouts.stalledPollMs, memory: { delay: undefined } };
@@ -136,7 +137,9 @@ function planAfterObstacle(
   obstacle: Migration,
   proxies: readonly string[],
 ): Plan {
-  // If no one has moved the OBProxies out in time, the whole group ends, instead of asking once for each migration.
+  // If the obstacle has ended because no one moved the OBProxies out in time, the whole group ends, instead of asking
+  // once for each migration. But a migration that is no longer pending cannot end as `not-migrated`: someone has moved
+  // one of its clusters out in the console.
   const { reason } = obstacle.history;
   if (reason?.cause?.code === 'proxy-not-moved' && isPending(migration)) {
     return store({ type: 'ended', outcome: 'not-migrated', reason });
@@ -153,12 +156,15 @@ function planGroupChecks(context: PlannerContext, group: ProxyGroup): Plan | und
   for (const index of group.migrations) {
     // Of the other migrations, only those that have yet to start need the checks.
     const migration = getMigration(context.request, index);
+    // The migration being planned is about to move out, so it is always checked. Of the others, only those that have
+    // yet to start need the checks.
     if (index !== context.index && !isPending(migration)) continue;
 
     const checks = runPreparationChecks({ ...context, index, migration });
     if (checks.kind === 'passed') continue;
 
-    // The failure is stored with the migration that has it, so that its turn does not repeat a failed login.
+    // The failure is stored with the migration that has it, which may not be the one being planned. Otherwise that one
+    // would repeat the checks in its own turn, and if they failed on a wrong password, that could lock the account.
     const event = { type: 'stalled', reason: 'blocked', failure: checks.failure } as const;
     return { commands: [{ kind: 'store', events: [event], migration: index }] };
   }

@@ -60,6 +60,8 @@ function getExpectation(
 ): Expectation {
   const { migration } = context;
   const { operation, knownLocations, history } = migration;
+
+  // An open operation in this OCP explains an entry that would otherwise be unexpected.
   const isOperating = operation.intent?.ocp === role;
 
   // The cluster is expected at its recorded location, unless a task that has just succeeded has moved it in or out.
@@ -67,15 +69,18 @@ function getExpectation(
   const isExpectedHere = hasJustMoved ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
 
   // An OCP that should not have the cluster may still have hosts that name it. With `elsewhere`, such a host suggests
-  // that the OCP has the cluster after all. With `released`, it is ignored as a leftover.
+  // that the OCP has the cluster after all. With `released`, it is ignored as a leftover. That is always so in the
+  // source, whose hosts may still name the cluster after its move-out.
   const areHostsTrusted = role === 'target' && canTrustTargetHosts(context, readSource, key);
   const locationIfAbsent = areHostsTrusted ? 'elsewhere' : 'released';
 
   return {
     location: isExpectedHere ? 'here' : locationIfAbsent,
     isOperating,
+    // If this OCP should list the cluster but does not, its hosts show whether Moveout's user merely cannot see it.
     mayBeHidden: shouldListCluster(migration, key, role),
-    // Only the target needs the ID. In the source, the cluster is recognized by the servers that the spec names.
+    // The ID that Moveout's takeover has returned identifies the cluster in the target, even before its entry is
+    // complete. In the source, the cluster is recognized by the servers that the spec names.
     id: role === 'target' ? history.ids[key]?.target : undefined,
   };
 }
@@ -92,18 +97,23 @@ function canTrustTargetHosts(
 ): boolean {
   const { operation, history, stallReason, destination } = migration;
 
-  // While Moveout follows a task in the target, the hosts count unless that task is known to be rolled back.
+  // A takeover task in the target may have put the cluster there, so the hosts count unless it is known to be rolled
+  // back.
   if (operation.kind === 'task' && operation.intent.ocp === 'target') {
     const task = deriveIfKnown(() => read(snapshot, { kind: 'task', ...target, id: operation.id }));
     return task?.state !== 'rolled-back';
   }
 
   // Before the cluster has left the source, or after an earlier takeover in the target, such a host may be a leftover.
+  // The history has an ID in the target only if a takeover was accepted there.
   const hasHadTakeover = history.ids[key]?.target !== undefined;
   if (!mayHaveLeftSource(migration) || hasHadTakeover) return false;
 
-  // On the way to the target, outdated hosts would hold up the takeover. Ignoring them is safe, because the
-  // target's precheck rejects a cluster that it already has.
+  // From here on, the cluster may have left the source, so someone may have taken it over in the target's console, and
+  // the hosts count. That matters during a stall, when people work in the consoles, and in a rollback, which would give
+  // the cluster a second manager. The exception is a migration that is on its way to the target. It is about to run the
+  // target's precheck, which rejects a cluster that the target already has. The hosts add no safety there, and outdated
+  // ones would only hold up the takeover.
   const isOnItsWay = stallReason === undefined && destination === 'target';
   return !isOnItsWay;
 }
@@ -150,15 +160,18 @@ export function resolveReports(
   if (clusterReports.some(isDoubtful)) return 'unknown';
 
   function isManagedBy(role: OcpRole): boolean | undefined {
+    // A request without a target has no report for that role, which counts as not managing the cluster.
     const report = clusterReports.find((candidate) => candidate.role === role);
     return report !== undefined && isManaging(report.presence);
   }
 
-  // Right after a move-out, the source may still list the entry that it has removed. Its report then counts as unknown.
+  // Right after a move-out, the source may still list the entry that it has removed. That must not look as if the
+  // cluster had returned, so the source's report then counts as unknown.
   const isSourceLagging =
     hasJustMovedOut(migration, key) && isOperationClusterListed(migration, clusterReports) === true;
 
-  // A third OCP does not count if the request has no target, because a takeover elsewhere is then intended.
+  // A third OCP, whose report has no role, does not count if the request has no target, because a takeover elsewhere is
+  // then intended.
   const isInThirdOcp = clusterReports.some(
     ({ role, presence }) => role === undefined && isManaging(presence),
   );
@@ -192,20 +205,24 @@ export function isOperationClusterListed(
   const presence = reports.find((report) => report.key === cluster && report.role === role)?.presence;
   if (presence === undefined) return undefined;
 
-  // Only an OCP that manages the cluster needs a closer look at its entry.
+  // If the OCP does not manage the cluster, or that is unknown, this is the answer. One that does always has an entry,
+  // so that test only narrows the type.
   const isManaged = isManaging(presence);
   if (!isManaged || presence.entry === undefined) return isManaged;
 
   if (kind === 'takeover') {
-    // The cluster counts once its status is stable. If someone is already moving it out again, that would never happen.
+    // A takeover is complete once the cluster's status is stable. If someone is already moving the cluster out again,
+    // the status would never become stable, so that counts as complete too.
     if (hasStableStatus(presence.entry) || presence.entry.status === 'MOVINGOUT') return true;
 
-    // OCP is still busy with the cluster. During a task, `false` would be taken to mean that the task was rolled back.
+    // OCP is still busy with the cluster, so it does not count as listed yet. But the result of an unreadable task is
+    // inferred from this answer, and `false` would mean that it was rolled back. So during a task, it is unknown.
     return operation.kind === 'task' ? undefined : false;
   }
 
-  // After a successful move-out, an entry with a different ID is not the one that was moved out: someone has taken the
-  // cluster over again. Before the success, a different ID may only mean that the OCP was reinstalled.
+  // The operation is a move-out, and the source still lists the cluster. Each takeover assigns a new ID, so after a
+  // successful move-out, an ID other than the recorded one means that the old entry is gone and someone has taken the
+  // cluster over again. Before the success, it may only mean that the OCP was reinstalled, so any entry counts.
   const id = operation.kind === 'succeeded' ? history.ids[cluster]?.[role] : undefined;
   return id === undefined || presence.entry.id === id;
 }
@@ -291,7 +308,8 @@ export function findLeftover(reports: readonly PresenceReport[]): Failure | unde
 
 /**
  * Returns an event for each cluster that has left the source and returned without Moveout seeing either. The source
- * then lists it under another ID than the approved one.
+ * then lists it under another ID than the approved one, because each takeover assigns a new ID. The event matters because
+ * that move-out has deleted the cluster's backup strategies.
  */
 export function listReturns(
   { clusterSpecs, history }: Migration,
@@ -300,7 +318,7 @@ export function listReturns(
   const events: MigrationEvent[] = [];
   for (const { key, role, presence } of reports) {
     if (role !== 'source' || presence.kind !== 'managed') continue;
-    // A cluster that is already known to have left needs no event.
+    // A cluster that is already known to have left the source at some time (`departed`) needs no event.
     if (history.departed.includes(key)) continue;
 
     const approvedId = getClusterSpec({ clusterSpecs }, key).id;

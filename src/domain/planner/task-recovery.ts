@@ -23,7 +23,8 @@ export function describeFailedTask(
   const { migration, snapshot, memory } = context;
   const { operation, history } = migration;
 
-  // The observation leaves the task's details in the memory, if it could read them.
+  // The observation leaves the task's details in the memory, if it could read them. Without them, or with those of an
+  // earlier task, the stall has no details. The operation always has a task here, so that test only narrows the type.
   const { task } = memory;
   if (operation.kind !== 'task' || task?.id !== operation.id) {
     return { type: 'stalled', reason: 'task-failed' };
@@ -32,12 +33,15 @@ export function describeFailedTask(
   // Read the cluster in the task's OCP, to tell the operator which failed subtasks ran on an offline host.
   const { kind, cluster: key, ocp: role } = operation.intent;
   const ocpName = getResponsibleOcp(context);
+  // Each OCP has its own ID for the cluster. If the task does not name it, the events may, and the spec has the
+  // source's.
   const clusterId = task.clusterId ?? history.ids[key]?.[role] ?? getClusterSpec(migration, key).id;
   const clusterRead = attempt(() => read(snapshot, { kind: 'cluster', ocp: ocpName, id: clusterId }));
   const cluster = 'value' in clusterRead ? clusterRead.value : undefined;
   const hosts = cluster?.hosts ?? [];
   const offlineHostNames = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
 
+  // The stall lists the failed subtasks, from which the operator can choose those to skip, unless OCP prohibits that.
   const failedSubtasks = listFailedSubtasks(task);
   const subtasks = failedSubtasks.map(({ id, name, host = '', prohibitSkip }) => ({
     id,
@@ -47,11 +51,12 @@ export function describeFailedTask(
     prohibitSkip: toFlag(prohibitSkip),
   }));
 
-  // A move-out can fail after it has removed the cluster. Both the lists and a successful read of its details must
-  // show that the cluster is gone.
+  // A move-out can fail after it has removed the cluster, and users must then be told that it is unmanaged. Both the
+  // lists and a successful read of its details must show that the cluster is gone.
   const hasNoDetails = 'value' in clusterRead && cluster === undefined;
   const isGone = kind === 'move-out' && hasNoDetails && locations[key] === 'none';
 
+  // The log of the first failed subtask gives the reason for the stall.
   const [firstFailed] = failedSubtasks;
   return {
     type: 'stalled',
@@ -100,21 +105,25 @@ function readCause(
 export function planTaskRecovery(context: PlannerContext): Plan {
   const { migration, timeouts, monotonicMs } = context;
   const { operation, destination, history } = migration;
+  // The table chooses this step only for an operation with a task.
   if (operation.kind !== 'task') throw new Error('Cannot recover a task: the operation has none.');
   const { intent, pendingAction, skip } = operation;
 
-  // Which call carries out the operator's choice depends on the task's current state.
+  // Which call carries out the operator's choice depends on the task's current state. While OCP does not show the task,
+  // the choice stays pending, and Moveout looks again.
   const task = readOperationTask(context, operation) ?? readListedTask(context, operation);
   if (task === undefined) return { waitMs: timeouts.taskPollMs };
   const action = chooseRecoveryCall(task, operation);
 
-  // Aborting a takeover is irreversible, so the source's precheck must first confirm that it can take the cluster back.
-  // That can be slow, and nothing is decided on reads that have become outdated.
+  // A takeover that OCP cannot roll back is aborted, which is irreversible. If the cluster is then to return to the
+  // source, the source's precheck must first confirm that it can take the cluster back. That can be slow, and nothing
+  // is decided on reads that have become outdated.
   const needsPrecheck = action === 'abort' && destination === 'source';
   const failure = needsPrecheck ? findReturnBlocker(context, intent) : undefined;
   if (isOutdated(context)) return REFRESH;
 
-  // If the precheck has failed, this event only uses up the operator's choice, and the migration stalls again.
+  // This event uses up the operator's choice. If the precheck has failed, it is stored without any call, and the
+  // migration stalls again, with the precheck's failure and the task's details from the last stall.
   const sentEvent: MigrationEvent = { type: 'task-recovery-sent' };
   if (failure !== undefined) {
     return store(sentEvent, { type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task });
@@ -126,7 +135,8 @@ export function planTaskRecovery(context: PlannerContext): Plan {
   const ocpName = getResponsibleOcp(context);
   const write: Write = { kind: 'recover-task', ocp: ocpName, action, taskId: task.id, subtaskIds };
 
-  // If the call cannot be sent, the deferral restores the operator's choice.
+  // If the call cannot be sent, the deferral restores the operator's choice. `recoverySentAt` begins a grace period, in
+  // which a task that OCP still reports as failed does not stall the migration again.
   const deferral: MigrationEvent = { type: 'operation-deferred', pendingAction, skip: skip && [...skip] };
   return { commands: sendOnce(sentEvent, write, deferral), memory: { recoverySentAt: monotonicMs } };
 }

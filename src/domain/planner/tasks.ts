@@ -57,11 +57,15 @@ export function toObservedTask(
   { state, isRollback }: Task,
 ): ObservedTask | undefined {
   if (state === 'unknown') return undefined;
+
+  // The table treats an abort like a rollback, because both end the task for good. OCP reports a rollback that is under
+  // way as a running task.
   if (state === 'aborted') return { id, intent, kind: 'rolled-back' };
   if (state === 'running' && isRollback) return { id, intent, kind: 'rolling-back' };
 
-  // Right after a recovery action, OCP may still report the task as failed, which would stall the migration again.
-  // So it counts as running for a while, unless an operator's choice is still waiting to be sent.
+  // Right after Moveout has asked OCP to retry or roll back a task, OCP may still report it as failed, which would
+  // stall the migration again. So it counts as running for a while. The exception is a `pendingAction`, an operator's
+  // choice that is still to be sent: the table sends it only for a failed task.
   const wasJustRecovered =
     recoverySentAt !== undefined && snapshot.startedAt - recoverySentAt < timeouts.recoveryGraceMs;
   if (state === 'failed' && wasJustRecovered && pendingAction === undefined) {
@@ -109,10 +113,11 @@ export function selectTask(
     return mayHaveLeftSource(migration) ? findRelevantTask(migration, locations, tasks) : undefined;
   }
 
-  // The operation's task has finished, and only the cluster list has yet to confirm that.
+  // The operation's task has finished, and only the cluster list has yet to confirm that. No task is left to follow.
   if (operation.kind === 'succeeded') return undefined;
 
-  // The operation's own task does the same thing in the same OCP, and is newer than any that existed before the call.
+  // The operation's own task does the same thing in the same OCP, and is newer than `lastTaskId`, which was the
+  // cluster's newest task before the call.
   const { kind, cluster, ocp: role } = operation.intent;
   return tasks.find(
     ({ id, intent }) =>

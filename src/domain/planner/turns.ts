@@ -81,19 +81,22 @@ export function planSchedule(context: PlannerContext): Plan {
 export function planWaiting(context: PlannerContext, observation: DetailedObservation): Plan | undefined {
   const { migration, memory, timeouts } = context;
 
-  // Once a cluster has left the source, even through someone in a console, the migration does not wait for its turn.
+  // Once a cluster has left the source, the migration does not wait for its turn. Either the events say so, and it is
+  // no longer pending, or this observation shows that someone has moved a cluster in a console.
   const hasMoved = Object.values(observation.locations).some(
     (location) => location !== 'source' && location !== 'unknown',
   );
   if (!isPending(migration) || hasMoved) return undefined;
 
-  // A deadline ends the migration only while the source confirms that it still has all of the clusters.
+  // A deadline ends the migration as `not-migrated`, which says that all clusters are in the source. So it applies only
+  // while the source confirms that.
   if (canEndUnmigrated(migration, observation)) {
     const deadlinePlan = planDeadline(context);
     if (deadlinePlan !== undefined) return deadlinePlan;
   }
 
   // A check has just found something wrong with an earlier cluster, and pauses the request if a second read agrees.
+  // This migration must not start before that is decided.
   if (context.isAwaitingSecondRead) return { waitMs: timeouts.stalledPollMs };
 
   // The table handles the migration whose turn it is, and the blocked ones.
@@ -107,7 +110,8 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
   );
   if (isSourceEmpty) return undefined;
 
-  // The migration keeps waiting. It is observed more often while something unexpected awaits its confirmation.
+  // The migration keeps waiting. It is observed more often while something unexpected awaits its confirmation. It has
+  // no step that could be held up, so any earlier delay or backoff is over.
   const { surprises = [] } = memory;
   const waitMs = surprises.length > 0 ? timeouts.stalledPollMs : timeouts.waitingPollMs;
   return { waitMs, memory: { delay: undefined, backoff: undefined } };
