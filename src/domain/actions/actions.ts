@@ -229,10 +229,12 @@ function toRecoveryEvent(
   const clusters = [...(observation?.clusters ?? migration.clusters)];
   let event: RecoveryChosenEvent = { type: 'recovery-chosen', action, locations, clusters };
 
+  // Skip Failed Step skips every failed subtask for which OCP allows that.
   if (action === 'skip') event = { ...event, skip: listSkippableSubtasks(migration).map(({ id }) => id) };
   if (waivedOcps.length > 0) event = { ...event, waivedOcps };
 
-  // Choosing a destination goes on without the unreachable OCP of the open operation. A mere retry still waits for it.
+  // An open operation normally keeps the migration waiting until its OCP reports the result. If that OCP is
+  // unreachable, an operator who rolls back or forward goes on without it. A mere retry still waits for it.
   if (observation?.isOperationOcpUnreachable && choosesDestination(action)) {
     event = { ...event, isOcpAbandoned: true };
   }

@@ -50,12 +50,14 @@ export type ActionDecision =
  * the latest failure. In `1-hw17`, the first migration has ended, the second stalled at event 17, and the third waits.
  */
 export function createVersionToken({ migrations }: MigrationRequest, kind: ActionKind): string {
-  // Approvers may decide at the same time without invalidating each other's cards, and follow-ups are closed by name.
+  // These actions need no token. Approvers decide about the spec, which never changes, and must not invalidate each
+  // other's cards. Follow-ups are closed by name, so a click cannot apply to one that the user has not seen.
   if (ACTIONS[kind].role === 'approver' || kind === 'close-follow-ups') return '';
 
   const activeIndex = findActiveMigrationIndex({ migrations }) ?? '';
 
-  // Each migration gets one character, because Slack allows only 150: `h` for halted, `w` for waiting, or else `-`.
+  // Each migration gets one character, because Slack allows only 150 in a menu option's value: `h` (halted) if it is
+  // blocked or stalled, `w` (waiting) if it has yet to start, and `-` if it runs or has ended.
   const letters = migrations.map((migration) => {
     if (migration.stallReason !== undefined) return 'h';
     return isPending(migration) ? 'w' : '-';
@@ -112,7 +114,8 @@ export function decideAction(
     kind === 'reject' || followUps.some((followUp) => needsReason(followUp, request.spec));
   if (isReasonRequired && reason === '') return { kind: 'denied', denial: 'reason-missing' };
 
-  // By confirming, the user has agreed to go on without the OCPs that the confirmation named.
+  // The confirmation dialog names the unreachable OCPs that may already manage a cluster. By confirming, the user has
+  // agreed to go on without them.
   const waivedOcps = action.unreachableOcps ?? [];
   const events = ACTIONS[kind].toEvents(request, { reason, followUps, coversRest, waivedOcps, observations });
 

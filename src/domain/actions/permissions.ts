@@ -82,9 +82,13 @@ export function checkPermission(
 ): PermissionDenial | undefined {
   const { id, isAdmin, approverDenial, requesterDenial } = actor;
   const isOwn = id === requester;
+
+  // Approving and rejecting take an approver, and no one may decide about their own request.
   if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : approverDenial;
 
-  // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
+  // Every other action takes an operator. The request's own requester and the administrators always count as
+  // operators. So does anyone who may request or approve (they have no denial for that role), so that whoever is on
+  // call can recover a migration.
   if (isOwn || isAdmin || approverDenial === undefined || requesterDenial === undefined) return undefined;
 
   // If Slack could not tell whether the user is an approver, they may be one, so that failure is the reason to give.

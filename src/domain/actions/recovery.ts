@@ -34,7 +34,7 @@ export function listRecoveryActions(
   const { stallReason, clusters, knownLocations } = migration;
   if (stallReason === undefined) return [];
 
-  // The target has the clusters by now, so only their backups are left to decide about.
+  // Backups are recreated last, when the clusters have arrived, so only they are left to decide about.
   if (stallReason === 'backups-failed') return ['retry-backups', 'skip-backups'];
 
   const observed = Object.entries(locations).filter(([, location]) => location !== 'unknown');
@@ -46,7 +46,8 @@ export function listRecoveryActions(
   );
   if (stallReason === 'managed-twice' || isInBothOrThirdOcp) return [];
 
-  // Once all clusters have returned to the source, the migration ends as rolled back by itself.
+  // If the events say that a cluster has left, but all are now seen in the source, someone has brought it back in a
+  // console. The migration then ends as rolled back by itself, unless an open operation must be settled first.
   const hadLeft = clusters.some((key) => knownLocations[key] !== 'source');
   const areAllInSource = clusters.every((key) => currentLocations[key] === 'source');
   if (migration.operation.kind === 'none' && hadLeft && areAllInSource) return [];
@@ -137,14 +138,18 @@ export function findTakeoverNeedingInput(
   kind: ActionKind,
   request: MigrationRequest,
 ): UpcomingTakeover | undefined {
+  // Retry for blocked migrations concerns those that have yet to start, whose precheck may have rejected a
+  // credential.
   if (kind === 'retry-blocked') return findTakeoverBlockedByCredentials(request);
 
-  // Any other action needs input only while a cluster of the active migration is unmanaged.
+  // Any other action concerns the active migration. Credentials are for a takeover, so it needs input only while a
+  // cluster is unmanaged (its location is `none`) and thus awaits one.
   const migration = findActiveMigration(request);
   if (migration === undefined || !Object.values(migration.knownLocations).includes('none')) return undefined;
 
-  // The action must also send a new takeover. OCP retries a failed task without passwords. Take Over Anyway needs none
-  // either, because no password has been rejected.
+  // Only a new takeover call carries credentials. It follows a change of destination, a resend, or a retry without a
+  // task, provided that an OCP is to take over at all. A failed task is retried inside OCP, without passwords. Take
+  // Over Anyway needs no input either, because no password has been rejected.
   const retriesWithNewCall = kind === 'retry' && migration.operation.kind !== 'task';
   const startsTakeover = choosesDestination(kind) || kind === 'resend' || retriesWithNewCall;
   const destination = getRecoveryDestination(migration, kind);

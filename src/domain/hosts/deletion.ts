@@ -74,15 +74,18 @@ export function needsDeletionRequest(
   { requests }: HostDeletion,
   isRepeatDue = false,
 ): boolean {
+  // A host that is retained, or that may be in use, is never deleted.
   if (host.disposition.kind !== 'delete') return false;
 
-  // A request that was made while the host was offline counts only as long as it stays offline.
+  // Every host gets a first request. One that was made while the host was offline counts only as long as it stays
+  // offline, so a host that comes back gets a new one at once.
   const earlierRequests = requests.filter(
     ({ name, isOffline }) => name === host.name && (!isOffline || host.status === 'offline'),
   );
   if (earlierRequests.length === 0) return true;
 
-  // While the host stays online, the request is repeated up to three times, whatever the source has answered.
+  // OCP rejects a host that is not idle yet, so the request is repeated up to three times while the host stays
+  // online, whatever the source has answered. A host that is offline or already being deleted needs no repetition.
   return host.status === 'online' && isRepeatDue && earlierRequests.length <= MAX_DELETION_REPEATS;
 }
 

@@ -29,9 +29,12 @@ export function listRemainingHosts(
 
   for (const approved of listApprovedHosts(clusterSpec)) {
     const name = getUniqueHostName(migration, approved);
+
+    // Once a host is recorded as retained, it stays in the source, and is not looked at again.
     if (migration.hostDeletion.retained.includes(name)) continue;
 
-    // Without the inventory, or without the address of the entry that matches, the host may or may not be there.
+    // Without the inventory, or without the address of the entry that matches, the host may or may not be there. The
+    // OCP to blame for that is the source, `facts.cluster.ocp`.
     const listed = inventory?.find((candidate) => mayBeSameHost(candidate, approved));
     if (inventory === undefined || listed?.address === UNREPORTED_ADDRESS) {
       const disposition = { kind: 'unknown', unreadableOcps: [facts.cluster.ocp] } as const;
@@ -42,7 +45,8 @@ export function listRemainingHosts(
     // A host that the source no longer lists has been deleted.
     if (listed === undefined) continue;
 
-    // The host is classified again, because it may have gained another service since the approval.
+    // The host is classified again, because it may have gained another service since the approval. An offline one
+    // that the requester left unchecked has `deleteIfOnline`, and may be deleted only if it is back online.
     const disposition = classifyHost({ ...listed, deleteIfOnline: approved.deleteIfOnline }, facts);
     remaining.push({ cluster, name, id: listed.id, status: toRemainingStatus(listed), disposition });
   }

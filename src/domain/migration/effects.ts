@@ -108,10 +108,15 @@ export const stallOnHosts: TransitionEffect = {
   description: 'stalls until they are gone, or an operator clicks Take Over Anyway',
   step: (input) => {
     const { stallReason, hostDeletion } = input.migration;
+
+    // Retained and offline hosts do not delay a takeover, so the stall names only the others. Their status is unknown
+    // if the source's inventory could not be read.
     const blockingHosts = getRemainingHosts(input).filter(isBlockingHost);
     const isInventoryUnreadable = blockingHosts.some(({ status }) => status === 'unknown');
 
-    // The stall is recorded once. Only one on an unreadable inventory is replaced, when the hosts can be seen again.
+    // This effect runs at every observation, but the stall is stored only once. The exception is a stall that could
+    // only say that the inventory was unreadable. It is replaced as soon as the hosts that really remain can be
+    // named.
     const hasBecomeReadable = hostDeletion.wasInventoryUnreadable && !isInventoryUnreadable;
     if (stallReason !== undefined && !hasBecomeReadable) return WAIT;
 
@@ -120,6 +125,7 @@ export const stallOnHosts: TransitionEffect = {
       reason: 'hosts-not-deleted',
       hosts: blockingHosts.map(({ name }) => name),
       isInventoryUnreadable: isInventoryUnreadable ? true : undefined,
+      // Users see why the read failed, or else why the source rejected the deletion, if it did.
       failure: isInventoryUnreadable ? input.hosts?.failure : hostDeletion.rejection,
     });
   },
@@ -187,11 +193,15 @@ const LASTING_STALLS = {
 export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionEffect {
   const step = ({ migration, explanation, busyState, hasDelayLasted }: TransitionInput): NextStep => {
     const { stallReason, operation } = migration;
+
+    // This stall is stored already.
     if (stallReason === reason) return WAIT;
 
     // An outage does not replace the reason of an earlier stall, unless it hides the result of an open operation.
     if (reason === 'unreachable' && stallReason !== undefined && operation.kind === 'none') return WAIT;
 
+    // An outage is described by the read that failed. Any other obstacle is described by the cluster's status, if it
+    // is busy.
     const failure = reason === 'unreachable' ? explanation : busyState;
     if (!hasDelayLasted) return { kind: 'retry', failure };
     return storeEvents({ type: 'stalled', reason, failure });

@@ -213,11 +213,15 @@ export function isOperationUnobservable(input: TransitionInput): boolean {
     case 'none':
       return false;
     case 'sent':
-      // Either a task or the cluster list can show what has become of the call.
+      // Either a task or the cluster list can show what has become of the call. `isListed` is `undefined` if the list
+      // leaves open whether the OCP has the cluster.
       return task === undefined && isListed === undefined;
     case 'task':
+      // OCP has started a task, so finding none means that it could be neither read nor inferred from the cluster
+      // list.
       if (task === undefined) return true;
-      // After a rolled-back task, only the cluster lists show where the cluster is.
+      // A task that can be read is enough, unless it was rolled back. Closing the operation then records where its
+      // cluster is, which only the cluster lists show.
       return task.kind === 'rolled-back' && hasClusterLocated('unknown')(input);
     case 'succeeded':
       // Only the cluster list can confirm the result.

@@ -14,14 +14,17 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
   const { hostDeletion } = migration;
   switch (event.type) {
     case 'started':
-      // A new start forgets the earlier attempt, unless a cluster, such as the standby, has already left the source.
+      // Each start classifies the hosts anew, so the earlier results are dropped. But it looks only at the clusters
+      // in the source, so they are kept if one, such as the standby, has already left.
       return mayHaveLeftSource(migration) ? hostDeletion : NO_HOST_DELETION;
     case 'hosts-retained':
       return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
     case 'operation-intended': {
+      // A takeover deletes no hosts.
       if (event.intent.kind !== 'move-out') return hostDeletion;
 
-      // The move-out itself deletes hosts, so it counts as the first request for them.
+      // The move-out itself deletes hosts, so it counts as the first request for them. Requests from before a
+      // rollback no longer count. `hasOnlyTheseHosts` notes that the source's inventory may be empty afterward.
       const { intent, hostsToDelete = [], hasOnlyTheseHosts } = event;
       const withoutEarlierRequests = resetClusters(hostDeletion, [intent.cluster]);
       return addDeletionRequests(withoutEarlierRequests, { hosts: hostsToDelete, hasOnlyTheseHosts });
@@ -29,18 +32,23 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
     case 'host-deletion-requested':
       return addDeletionRequests(hostDeletion, event);
     case 'host-deletion-answered':
+      // An answer without a rejection means that the source has accepted the request.
       return { ...hostDeletion, rejection: event.rejection };
     case 'host-deletion-deferred':
       // The call was never sent, so the requests that were just appended for it are removed again.
       return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
     case 'stalled':
+      // A stall on the hosts is normally stored only once. One that merely could not read the inventory is replaced
+      // when the hosts can be seen again, so that cause is remembered.
       if (event.reason !== 'hosts-not-deleted') return hostDeletion;
       return { ...hostDeletion, wasInventoryUnreadable: event.isInventoryUnreadable };
     case 'hosts-deleted':
+      // The takeover may go ahead. That is provisional if a host is left that may still come back online.
       return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
     case 'hosts-reappeared':
       return revokeClearance(hostDeletion, event.clusters);
     case 'recovery-chosen':
+      // Some decisions let the takeover go ahead whether or not the hosts are gone.
       return clearClusters(hostDeletion, listOverriddenClusters(migration, event), 'overridden');
 
     // The other events say nothing about the hosts.
@@ -74,13 +82,14 @@ function listOverriddenClusters(
 ): string[] {
   const { operation, hostDeletion } = migration;
 
-  // If the operator goes on without the source during an operation there, the source cannot confirm any deletion.
+  // A takeover normally waits until the source confirms that the hosts are gone. If the operator gives up an
+  // operation in an unreachable source, that confirmation cannot come for the operation's cluster.
   if (operation.kind !== 'none') {
     const abandonsSource = isOcpAbandoned && operation.intent.ocp === 'source';
     return abandonsSource ? [operation.intent.cluster] : [];
   }
 
-  // Take Over Anyway covers every cluster whose hosts have not been seen gone.
+  // Without an open operation, only Take Over Anyway ends the wait, for every cluster whose hosts were not seen gone.
   if (action !== 'take-over-anyway') return [];
   return listClustersForHostCheck(migration).filter((key) => hostDeletion.cleared[key] !== 'confirmed');
 }

@@ -115,8 +115,10 @@ export function resolveLocation(
   const mayStillBeInBoth = migration.stallReason === 'managed-twice' && isInSource === undefined;
   if (isInTarget && !mayStillBeInBoth) return 'target';
 
-  // Otherwise, a silent OCP makes the location unknown, unless the cluster is gone from the OCP that had it. If someone
-  // moves `payments` out of OCP hz while OCP sh is down, users must still be told that it may be unmanaged.
+  // Otherwise, a silent OCP may have the cluster, which makes the location unknown. The exception is a cluster that
+  // is gone from the OCP that had it: if someone moves `payments` out of OCP hz while OCP sh is down, users must
+  // still be told that it may be unmanaged. A return from a third OCP to the source carries no such danger, so it is
+  // no exception.
   const knownLocation = migration.knownLocations[cluster];
   const hasLeftSource = knownLocation === 'source' && presence.source === false;
   const hasLeftThirdOcp = knownLocation === 'other' && !isInThirdOcp && !presence.source;
@@ -140,7 +142,9 @@ export function listSurprises(
   const { locations, task } = observation;
   const surprises: string[] = [];
 
-  // An operation explains a move once it has succeeded, or while it has a task that was not rolled back.
+  // Moveout's open operation explains a move of its own cluster to where it leads, once it has succeeded or while it
+  // has a task that was not rolled back. A call that was merely sent explains nothing, as OCP may not have accepted
+  // it.
   const hasLiveTask = operation.kind === 'task' && task !== undefined && task.kind !== 'rolled-back';
   const activeIntent = operation.kind === 'succeeded' || hasLiveTask ? operation.intent : undefined;
 
@@ -153,7 +157,8 @@ export function listSurprises(
     if (!isExplained) surprises.push(`${cluster} ${location}`);
   }
 
-  // So is an operation's result that only the cluster list shows, because its task is unreadable or was never found.
+  // An operation's result is normally shown by its task. It is a surprise too if it rests on the cluster list alone:
+  // because the task is unreadable and its state was inferred from the list, or because no task was ever found.
   if (task?.isInferred) {
     surprises.push(task.kind);
   } else if (
@@ -181,16 +186,19 @@ export function shouldListCluster(
   role: OcpRole,
 ): boolean {
   if (operation.intent?.cluster === cluster && operation.intent.ocp === role) {
-    // After a move-out the hosts may still name the cluster, so it would look hidden although it has left.
+    // The source may drop the cluster at any moment of a move-out. Its hosts may then still name the cluster, which
+    // would look hidden although it has left.
     if (operation.intent.kind === 'move-out') return false;
 
-    // An OCP that has accepted the takeover should have the cluster.
+    // An OCP that has accepted the takeover should have the cluster. A call that was only sent may never have
+    // arrived.
     if (operation.kind !== 'sent') return true;
   }
 
   // During a stall, someone may take the cluster over in the target's console.
   if (stallReason !== undefined && role === 'target') return true;
 
+  // Otherwise, the cluster is expected where the events last recorded it.
   return knownLocations[cluster] === role;
 }
 
@@ -205,6 +213,7 @@ export function findRelevantTask(
   locations: ClusterLocations,
   tasks: readonly ObservedTask[],
 ): ObservedTask | undefined {
+  // A task that has not failed may move a cluster, so it always matters.
   const liveTask = tasks.find(({ kind }) => kind !== 'failed');
   if (liveTask !== undefined) return liveTask;
 

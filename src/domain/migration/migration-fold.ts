@@ -50,7 +50,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
 
     // A move-out or takeover normally takes these four steps.
     case 'operation-intended':
-      // After another operation, the backup strategies must be recreated again.
+      // A move-out deletes the backup strategies, so any that were recreated earlier must be recreated again.
       return {
         ...omit(unstalled, ['areBackupsRecreated']),
         operation: { kind: 'sent', intent: event.intent },
@@ -70,7 +70,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
 
     // These events say that a call had no effect.
     case 'operation-deferred':
-      // If the unsent call was an operator's choice for a failed task, that choice is pending again.
+      // The call was never sent. If it was an operator's choice for a failed task, the task stays open and that
+      // choice is pending again. Otherwise, it was the move-out or takeover itself, whose intent is withdrawn.
       if (operation.kind === 'task' && event.pendingAction !== undefined) {
         return { ...unstalled, operation: setPendingAction(operation, event.pendingAction, event.skip) };
       }
@@ -84,7 +85,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'stalled':
       return foldStall(migration, event);
     case 'stall-cleared':
-      // A pending retry applied to an earlier failure, and a later one needs a new decision.
+      // An operator's choice for a failed task stays pending until it is sent. If the stall ends by itself first, a
+      // retry is withdrawn, because a later failure needs a new decision. A rollback is still wanted.
       return { ...unstalled, operation: dropPendingAction(operation, 'retry') };
     case 'recovery-chosen':
       return foldRecoveryDecision(migration, event);
@@ -95,6 +97,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       }
       return { ...unstalled, operation: dropPendingAction(operation, operation.pendingAction) };
     case 'hosts-deleted':
+      // The hosts no longer hold the migration up, which ends a stall on them.
       return unstalled;
 
     // The remaining events do not end a stall.
@@ -184,7 +187,8 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
   // If an operator has chosen another destination, the operation was meant to be undone.
   if (!leadsToDestination(destination, operation.intent)) return closed;
 
-  // The migration still needed the operation, so an operator must decide how it goes on.
+  // The migration still needed the operation, so an operator must decide how it goes on. If another OCP has taken the
+  // cluster over meanwhile, that move is the problem to report.
   const isSuperseded = isTakenOverByOther(operation.intent, knownLocations);
   return { ...closed, stallReason: isSuperseded ? 'moved-externally' : 'task-rolled-back' };
 }
@@ -194,7 +198,8 @@ function foldRecoveryDecision(migration: MigrationState, event: RecoveryChosenEv
   const { action, clusters, waivedOcps, isOcpAbandoned } = event;
   const { operation } = migration;
 
-  // The migration goes on from what was observed at the click, and no longer waits for the OCPs that the operator waived.
+  // The migration goes on from the locations and the order of `clusters` that were observed at the click. A sighting
+  // makes the takeover wait for an OCP, so those of the OCPs that the operator has waived are dropped.
   const destination = getRecoveryDestination(migration, action);
   const knownLocations = mergeObservedLocations(migration, event.locations);
   const sightings = migration.sightings?.filter((sighting) => !waivedOcps?.includes(sighting.ocp));
@@ -207,8 +212,9 @@ function foldRecoveryDecision(migration: MigrationState, event: RecoveryChosenEv
     waivedOcps,
   };
 
-  // The operator may give up an operation in an unreachable OCP, unless the cluster is to end up there. If OCP hz dies
-  // during the move-out of `payments`, for example, the cluster counts as unmanaged, so that OCP sh can take it over.
+  // `isOcpAbandoned` means that the operator goes on without the unreachable OCP of the open operation. The operation
+  // is then closed, unless the cluster is to end up in that very OCP. If OCP hz dies during the move-out of
+  // `payments`, for example, the cluster counts as unmanaged, so that OCP sh can take it over.
   if (operation.kind !== 'none' && isOcpAbandoned && operation.intent.ocp !== destination) {
     return {
       ...next,
@@ -247,11 +253,13 @@ function getOperationAfterDecision(
 ): OperationState {
   const { operation, stallReason } = migration;
 
-  // With a new destination, the next operation is a different one, so it must not count as a resend.
+  // Without an open operation, only the mark of an earlier resend (see below) can be left. It is dropped with a new
+  // destination, because the next operation is then a different one.
   const isSameDestination = destination === migration.destination;
   if (operation.kind === 'none') return isSameDestination ? operation : NO_OPERATION;
 
-  // The OCP has accepted a task, so that is rolled back or retried there first.
+  // The OCP has a task, which must finish or be undone before anything else is sent. It is undone if the operator
+  // chose Roll Back, or if it leads away from the destination. `skip` has the subtasks that a retry is to skip.
   if (operation.kind === 'task') {
     const isTaskWanted = action !== 'roll-back' && leadsToDestination(destination, operation.intent);
     if (!isTaskWanted) return setPendingAction(operation, 'roll-back', skip);
@@ -262,10 +270,13 @@ function getOperationAfterDecision(
     return dropPendingAction(operation, 'roll-back');
   }
 
-  // An unreachable OCP may have accepted the operation, so Moveout keeps observing.
+  // What is left is a call without a known task, or a success that the cluster list has not confirmed. If the OCP was
+  // unreachable, the operation may have taken effect unseen, so Moveout keeps observing.
   if (stallReason === 'unreachable') return operation;
 
   // In every other case the operator has checked that it did not take effect, so it is closed and can be sent again.
+  // Closing a first move-out would make the migration pending, and a pause or a cancellation would then stop it.
+  // `isResend` keeps it in progress. A takeover needs no such mark, because its cluster has already left the source.
   const isResend = isSameDestination && operation.intent.kind === 'move-out';
   return isResend ? { kind: 'none', isResend } : NO_OPERATION;
 }

@@ -102,7 +102,8 @@ export function mayHaveLeftSource({
   destination,
   stallReason,
 }: MigrationState): boolean {
-  // A second OCP has a cluster, although the known locations do not record that.
+  // A second OCP has a cluster. The known locations may all still say `source`, because this stall does not change
+  // them.
   if (stallReason === 'managed-twice') return true;
 
   // An OCP may be moving a cluster right now, or an operator has asked to send its move-out again.
@@ -197,21 +198,26 @@ export function getRecoveryDestination(
  */
 export function findCompetingOcp(migration: MigrationState, action: ActionKind): OcpRole | undefined {
   const { operation, stallReason } = migration;
+
+  // Only a stalled or blocked migration has recovery actions.
   if (stallReason === undefined) return undefined;
 
-  // When an operator continues to the target, the source may still manage the cluster. A request without a target is
-  // excluded: only the source can confirm its move-out, so the operator must not go on without the source.
+  // Rolling forward has the target take the cluster over, even during an unfinished move-out, so the source may still
+  // manage it. Without a target, nothing is taken over, and naming the source would let the operator go on without
+  // the only OCP that can confirm the move-out.
   if (action === 'roll-forward' && migration.approvedDestination === 'target') return 'source';
 
   // No OCP competes if nothing is to be taken over, or no cluster has moved yet.
   const destination = getRecoveryDestination(migration, action);
   if (destination === 'none' || !mayHaveLeftSource(migration)) return undefined;
 
-  // Retrying a move-out takes nothing over either, and it cannot finish until the source responds.
+  // An action that keeps the destination during a move-out, such as a retry, only continues that move-out. It takes
+  // nothing over either, and cannot finish until the source responds.
   const isOperationUnfinished = operation.kind === 'sent' || operation.kind === 'task';
   const isMovingOut = isOperationUnfinished && operation.intent.kind === 'move-out';
   if (isMovingOut && !choosesDestination(action)) return undefined;
 
+  // The destination will take the cluster over, so the other OCP competes.
   return destination === 'source' ? 'target' : 'source';
 }
 

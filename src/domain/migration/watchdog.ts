@@ -29,11 +29,14 @@ export function isUnderControl(
   migration: MigrationState,
   { task, hosts, locations, areAllInSource }: ClusterObservation,
 ): boolean {
+  // The watchdog alerts if a cluster is unmanaged while nothing happens. A task or a host deletion at work is
+  // progress.
   const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
   const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;
   if (isTaskRunning || isDeletingHost) return true;
 
-  // An unreachable target makes the location unknown, which would raise an alert for a cluster that never left.
+  // An unknown location counts as possibly unmanaged below, and an unreachable target is enough to cause one. A
+  // migration that has not started is safe nevertheless, as long as the source lists all of its clusters.
   if (isPending(migration) && areAllInSource === true) return true;
 
   return migration.clusters.every((key) => {
@@ -52,15 +55,16 @@ export function findIdleSince(
   { locations, watchedSince, underControlAt }: WatchdogObservation,
   now: Date,
 ): string | undefined {
+  // There is nothing to alert about unless a cluster may be unmanaged, and this process has noted since when.
   if (watchedSince === undefined || !isWatched(migration, locations)) return undefined;
 
-  // After a restart or a stall, the migration first gets a moment to continue.
+  // `watchedSince` starts over after a restart or a stall, and the migration then first gets a moment to continue.
   const getAgeMs = (time: string) => now.getTime() - Date.parse(time);
   if (getAgeMs(watchedSince) < GRACE_MS) return undefined;
 
-  // The idle time counts from the last progress that this process has seen. Without any, it counts from the start of
-  // the watch, or from stored progress before that. A later event does not count, because it may have been stored long
-  // after its cause, and would then postpone the alert.
+  // The idle time counts from the last progress that this process has seen, `underControlAt`. If it has seen none, as
+  // after a restart, it counts from the last progress in the events, `progressAt`, but at the latest from the start
+  // of the watch. A later event may have been stored long after its cause, and would postpone the alert.
   const { progressAt, decidedAt } = migration.history;
   const hasEarlierProgress = progressAt !== undefined && progressAt < watchedSince;
   let idleSince = underControlAt ?? (hasEarlierProgress ? progressAt : watchedSince);

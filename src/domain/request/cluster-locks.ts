@@ -17,6 +17,8 @@ export function toLockKey(
 /** Lists the locks that a request holds, such as `payments:1 in hz`. */
 export function listLockKeys(request: MigrationRequest): string[] {
   const { source, target = source } = request.spec;
+
+  // A follow-up about a cluster keeps it locked, but one about an OBProxy does not.
   const lockingFollowUps = listFollowUps(request).filter(
     (followUp) => getFollowUpRule(followUp, request.spec).locksCluster,
   );
@@ -24,11 +26,12 @@ export function listLockKeys(request: MigrationRequest): string[] {
   const lockKeys: string[] = [];
   for (const migration of request.migrations) {
     for (const clusterSpec of migration.clusterSpecs) {
-      // A cluster is released once its migration has ended and its follow-ups are closed.
+      // A cluster is released once its migration has ended and it has no such follow-up left.
       const followUp = lockingFollowUps.find(({ cluster }) => cluster === getClusterKey(clusterSpec));
       if (followUp === undefined && !isUnfinished(migration)) continue;
 
-      // If a check has found the cluster in a third OCP, it is locked there too.
+      // A follow-up names the OCPs in which the last check found the cluster. If that is a third one, it is locked
+      // there too.
       const ocpNames = [source, target, ...(followUp?.ocps ?? [])];
       lockKeys.push(...ocpNames.map((ocpName) => toLockKey(clusterSpec, ocpName)));
     }

@@ -44,6 +44,8 @@ export function toDecision(
 ): Decision | undefined {
   const { action, actor: by, at } = event;
   if (action === undefined) return undefined;
+
+  // The request does not have the event yet, so the event gets the next sequence number.
   const entry = { action, seq: request.seq + 1, by, at };
 
   // Closing follow-ups concerns the clusters that they name. The follow-up of an OBProxy names none.
@@ -57,11 +59,14 @@ export function toDecision(
   const migration = 'migration' in event ? request.migrations[event.migration] : undefined;
   const clusters = migration?.clusters ?? request.migrations.flatMap((candidate) => candidate.clusters);
 
-  // What an override skips or leaves behind is not in its event, but in the stall that it answers.
+  // An override accepts something that the stall describes and its own event does not: the names of the skipped
+  // subtasks, the hosts that Take Over Anyway leaves behind, or the strategies that Continue Without Backups does
+  // without.
   const stall = migration?.history.stall;
   const decision: Decision = {
     ...entry,
     clusters,
+    // Reject closes the request with a reason.
     detail: event.type === 'closed' ? event.reason : undefined,
     skipped: listSkippedSubtasks(event, stall?.task?.subtasks ?? []),
     waivedOcps: getWaivedOcps(event),

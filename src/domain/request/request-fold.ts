@@ -113,7 +113,8 @@ function pauseOnUnapprovedResult(
   if (!after.migrations.some(isPending)) return after;
   if (after.paused?.some(({ isUnapproved }) => isUnapproved)) return after;
 
-  // A result about an OBProxy does not count, because a pause would only keep that OBProxy out for longer.
+  // Only a new result counts, because an operator may have resumed the request despite an old one. A result about an
+  // OBProxy does not: it stays unmanaged until its clusters have followed, so a pause would only prolong that.
   const knownKeys = listUnapprovedResults(before).map(getResultKey);
   const hasNewResult = listUnapprovedResults(after).some(
     (result) => result.proxy === undefined && !knownKeys.includes(getResultKey(result)),
@@ -147,8 +148,10 @@ function beginProxyWait(
 
   return {
     ...request,
+    // A start is missed if it comes too long after `since`. The migration has taken its turn, so that counts from now.
     since: at,
     proxyWait: { migration, proxies, since: at, until },
+    // The group's migrations run before any others, and its OBProxies have follow-ups from now on.
     currentGroup: migrations,
     requestedProxies: uniq([...request.requestedProxies, ...proxies]),
     proxyChecks: Object.fromEntries(otherChecks),
@@ -175,13 +178,17 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
     case 'requested':
       throw new Error('the request already exists');
     case 'approved': {
+      // A migration misses its start if that comes too long after `since`, the earliest time at which it could have
+      // started. None can start before the last approval.
       const approvals = [...request.approvals, { user: actor, at }];
       const isApproved = countMissingApprovals({ ...request, approvals }) === 0;
       return { ...request, approvals, since: at, isApproved };
     }
     case 'reminded':
+      // The approvers are reminded only once.
       return { ...request, isReminded: true };
     case 'closed':
+      // The request was rejected, was canceled or has expired. `endIfComplete` then ends its pending migrations.
       return { ...request, closed: { ...event, by: actor } };
     case 'paused':
       return addPause(request, { by: actor, at, downSince: event.downSince });
@@ -192,14 +199,16 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
     case 'follow-ups-closed':
       return { ...request, closedFollowUps: [...request.closedFollowUps, ...event.followUps] };
     case 'upgraded':
-      // An earlier version wrote the events so far, so its pauses replace those that the current rules have derived.
+      // An earlier version of Moveout wrote the events so far. Folding them by the current rules may derive pauses and
+      // follow-ups that it did not have. So its own pauses replace those, and what it had finished with counts as closed.
       return {
         ...request,
         paused: event.pauses.length > 0 ? event.pauses : undefined,
         closedFollowUps: [...request.closedFollowUps, ...event.settledFollowUps],
       };
     case 'resumed':
-      // One Resume ends all pauses, and the next migration's start counts as late only from now.
+      // One Resume ends all pauses. Nothing could start during them, so lateness counts from now, and a migration
+      // that has recovered meanwhile loses the deadline of its earlier failures to start.
       return { ...request, paused: undefined, since: at, migrations: request.migrations.map(resetFailures) };
   }
 }
@@ -223,7 +232,9 @@ function applyProxyCheck(
   request: MigrationRequest,
   { proxy, check }: Extract<RequestEvent, { type: 'proxy-checked' }>,
 ): MigrationRequest {
-  // While Moveout still asks for its move-out, an OBProxy that reappears in the source does not count as taken over.
+  // An OBProxy that has left and is back in the source normally counts as taken over again by the source. While
+  // Moveout still waits for its move-out, it counts as never having left, so that users are still asked to move it
+  // out.
   const isStillAwaited = check.isInSource && request.proxyWait?.proxies.includes(proxy);
   const current = isStillAwaited ? { ...check, hasLeft: false } : check;
   return forgetFixedFollowUps({ ...request, proxyChecks: { ...request.proxyChecks, [proxy]: current } });
@@ -262,6 +273,9 @@ function applyMigrationEvent(request: MigrationRequest, event: StoredMigrationEv
   const after: Migration = { ...state, clusterSpecs, history };
 
   const migrations = request.migrations.with(index, after);
+
+  // The next migration misses its start if that comes too long after `since`. Time for which this one held it up does
+  // not count.
   const since = resetsEarliestStart(event, before) ? at : request.since;
   const updated = { ...request, migrations, since };
 

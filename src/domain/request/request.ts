@@ -92,7 +92,9 @@ export function isSettled(request: MigrationRequest): boolean {
 export function findActiveMigrationIndex({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
-  // Each criterion decides only between migrations that are equal in those above it.
+  // A stalled migration comes first, because only it waits for an operator. Next come those that endanger a cluster,
+  // and then one that Moveout has started itself. Each criterion decides only between migrations that are equal in
+  // those above it.
   const [active] = sortBy(
     migrations.filter(isInProgress),
     putFirst(({ stallReason }) => stallReason !== undefined),

@@ -37,7 +37,8 @@ export function selectNextMigration({
   if (!isApproved) return 'approval';
   if (paused !== undefined) return 'resume';
 
-  // An OBProxy should be out only briefly, so an earlier migration that is no longer blocked does not interrupt its group.
+  // Some OBProxies move out before their clusters, and are unmanaged until the migrations of their group have run. So
+  // these go first, even if an earlier migration is no longer blocked.
   const memberIndex = migrations.findIndex(
     (migration, index) => currentGroup?.includes(index) && isReadyToStart(migration),
   );

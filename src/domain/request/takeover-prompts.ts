@@ -97,14 +97,15 @@ export function listRecoveryPasswords(clusters: readonly string[], stored: Reque
   const shared = databaseAccountSchema.options.map((account) => ({ account, clusters, isRequired: false }));
   if (canSplitPasswords(shared)) return splitPasswords(shared);
 
-  // Otherwise, an account has at most one input, which must not replace different passwords with one.
+  // Otherwise, an account has at most one input, whose value replaces the stored password of every cluster that it
+  // covers. So it covers only the clusters that lack one, or else all of them if they share the same one.
   return shared.flatMap((prompt) => {
     const passwords = stored[prompt.account] ?? {};
     const clustersWithoutPassword = clusters.filter((key) => passwords[key] === undefined);
     if (clustersWithoutPassword.length > 0) return [{ ...prompt, clusters: clustersWithoutPassword }];
 
-    // If this many clusters have different passwords, those came from the password command. They need no input, because
-    // a retry runs that command again.
+    // The form has no room for this many individual passwords either, so different ones came from the configured
+    // command that looks passwords up. They need no input, because a retry runs that command again.
     const areAllEqual = uniq(clusters.map((key) => passwords[key])).length === 1;
     return areAllEqual ? [prompt] : [];
   });
