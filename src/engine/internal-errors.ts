@@ -34,7 +34,8 @@ export function createInternalErrors({
   /** How often each distinct error has occurred, and when it last did on the monotonic clock. */
   const occurrences = new Map<string, { readonly times: number; readonly lastMs: number }>();
   /** The queues whose latest run ended with an internal error, by request ID. */
-  const blockedQueues = new Map<string, Set<QueueName>>();
+  const failingQueues = new Map<string, Set<QueueName>>();
+  /** When the latest internal error occurred, on the monotonic clock. */
   let lastInternalMs = Number.NEGATIVE_INFINITY;
 
   /** Counts an error, and returns how often it has occurred. Errors that have stopped occurring are forgotten. */
@@ -52,11 +53,12 @@ export function createInternalErrors({
   function report(operation: string, error: unknown, fields: LogFields = {}): void {
     const monotonicMs = monotonicClock.now().getTime();
 
-    // A call to an OCP that Moveout could not even build is a bug too.
+    // An internal error is a bug: anything but an operational error, and also a call that Moveout could not even build.
     const isInternal = !(error instanceof OperationalError) || error instanceof RequestNotBuiltError;
     if (isInternal) lastInternalMs = monotonicMs;
 
-    // Two bugs can have the same code, so the place that threw tells them apart.
+    // Repetitions of an error are recognized by the operation, the request and the code. Two bugs can have the same
+    // code, so the place that threw tells them apart.
     const { stack, ...details } = describeError(error);
     const topFrame = isInternal ? /^\s+at .*/m.exec(stack)?.[0] : undefined;
     const errorKey = [operation, fields.request, details.code, topFrame].join();
@@ -71,20 +73,20 @@ export function createInternalErrors({
   }
 
   /** Notes whether a queue's latest run ended with an internal error, and has the card show any change. */
-  function setBlocked(requestId: string, queueName: QueueName, isBlocked: boolean): void {
+  function setFailing(requestId: string, queueName: QueueName, isFailing: boolean): void {
     // The publisher cannot show its own error on the card. It posts an alert instead.
     if (queueName === 'publish') return;
 
-    const queues = blockedQueues.get(requestId) ?? new Set();
-    const wasBlocked = queues.has(queueName);
-    if (isBlocked === wasBlocked) return;
+    const queues = failingQueues.get(requestId) ?? new Set();
+    const wasFailing = queues.has(queueName);
+    if (isFailing === wasFailing) return;
 
-    if (isBlocked) queues.add(queueName);
+    if (isFailing) queues.add(queueName);
     else queues.delete(queueName);
 
-    // A request has an entry only while one of its queues is blocked.
-    if (queues.size > 0) blockedQueues.set(requestId, queues);
-    else blockedQueues.delete(requestId);
+    // A request has an entry only while one of its queues is failing.
+    if (queues.size > 0) failingQueues.set(requestId, queues);
+    else failingQueues.delete(requestId);
 
     scheduler.enqueuePublish(requestId);
   }
@@ -94,15 +96,17 @@ export function createInternalErrors({
     async track(queueName, requestId, reconcile) {
       try {
         const result = await reconcile();
-        setBlocked(requestId, queueName, false);
+        setFailing(requestId, queueName, false);
         return result;
       } catch (error) {
         report(queueName, error, { request: requestId });
-        setBlocked(requestId, queueName, !(error instanceof OperationalError));
+
+        // An operational error, such as an outage of the storage, is no bug, so the card must not report it as one.
+        setFailing(requestId, queueName, !(error instanceof OperationalError));
         throw error;
       }
     },
-    isBlocking: (requestId) => blockedQueues.has(requestId),
+    isBlocking: (requestId) => failingQueues.has(requestId),
     isRecent: () => monotonicClock.now().getTime() - lastInternalMs < RECENT_WINDOW_MS,
   };
 }

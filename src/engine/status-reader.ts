@@ -40,7 +40,8 @@ export async function loadStatusReport(
 
 /** Returns what the engine is doing for a request now, from which the publisher decides how often to update Slack. */
 export function getActivity(engine: StatusSources, { id, migrations }: MigrationRequest): RequestActivity {
-  // The planner's memory knows of a stall that has begun since the caller loaded the request.
+  // Look for a stall of an unfinished migration. The planner's memory has the migration as it was last planned, and so
+  // knows of a stall that has begun since the caller loaded the request.
   const hasStall = migrations.some(
     ({ outcome }, index) =>
       outcome === undefined && getMemory(engine, id, index).migration?.stallReason !== undefined,
@@ -53,7 +54,9 @@ export function getActivity(engine: StatusSources, { id, migrations }: Migration
     return isInProgress(migration) || (isPending(migration) && isDelayed);
   });
 
-  return { pace: getPace(activeMigrations), hasStall, requestCount: engine.memories.size };
+  // The planner has one memory for each approved request that has not ended.
+  const requestCount = engine.memories.size;
+  return { pace: getPace(activeMigrations), hasStall, requestCount };
 }
 
 function getPace(activeMigrations: readonly Migration[]): RequestActivity['pace'] {

@@ -26,10 +26,11 @@ export async function assessOcp(engine: EngineContext, client: OcpClient): Promi
   const allRequests = [...activeRequests, ...endedRequests];
 
   // Read every OCP's clusters, and this one's other resources. Each OCP gets as much time as in a migration,
-  // because without its list, the clusters that it took over would seem lost.
-  const sources = engine.ocps.map(({ name }) => ({ ocp: name }));
+  // because without its list, the clusters that it took over would seem lost. Another OCP's listing may still be
+  // unreadable, but this one's list is essential, so `read` throws if it has failed.
+  const allOcps = engine.ocps.map(({ name }) => ({ ocp: name }));
   const readLists = (snapshot: Snapshot) => ({
-    listings: readEach(sources, (source) => readListing(snapshot, source)),
+    listings: readEach(allOcps, (ocp) => readListing(snapshot, ocp)),
     clusters: read(snapshot, { kind: 'clusters', ocp: ocpName }),
   });
   const [{ listings, clusters }, resources] = await Promise.all([
@@ -37,9 +38,9 @@ export async function assessOcp(engine: EngineContext, client: OcpClient): Promi
     client.fetchResources(),
   ]);
 
-  // This OCP may still list stale records, which are recognized by comparing them with the clusters in other OCPs
-  // and those of ended requests.
-  // The status in a spec is out of date, and must not suggest that another OCP manages the cluster.
+  // Work out what this OCP still manages. An unfinished takeover in its list is only a stale record if another OCP has
+  // that cluster with a stable status. The clusters of ended requests just tell which cluster an idle host belonged
+  // to. Their status is blanked, because a spec's is out of date and must not suggest that another OCP manages them.
   const managedClusters = listManagedClusters(listings);
   const clustersElsewhere = managedClusters.filter((cluster) => cluster.ocp !== ocpName);
   const formerClusters = endedRequests
@@ -56,6 +57,8 @@ export async function assessOcp(engine: EngineContext, client: OcpClient): Promi
   const { eligible } = partitionByEligibility(remaining.clusters, activeRequests);
   const eligibleKeys = eligible.flat().map(getClusterKey).sort(naturalCollator.compare);
 
+  // The verdict also needs what could be overlooked: arbitration services that OCP did not report, clusters that were
+  // to leave and are now in no OCP or in several, and stored requests that could not be read.
   const facts = {
     ocp: ocpName,
     remaining,

@@ -33,7 +33,11 @@ export async function checkProxies(
   // All OBProxies are checked on one snapshot, so that each OCP's lists are read only once.
   const readings = await evaluate(engine, (snapshot) =>
     readEach(subjects, (subject) => {
+      // For an OCP that cannot be read, a check keeps the last result. It is `undefined` if the source cannot be read
+      // and there is no such result.
       const check = checkProxy(snapshot, ocpNames, subject);
+
+      // The check thus hides a failure of the source, which shows here as `undefined`.
       const isInSource = deriveIfKnown(() => isProxyInSource(snapshot, subject.source, subject.proxy));
 
       // A source that was removed from the settings will never answer, so its silence is no reason to ask again.
@@ -72,14 +76,16 @@ function mustRepeatCheck(
   // It is already known to have left.
   if (request.proxyChecks[name]?.isInSource === false) return false;
 
-  // A user who closes this follow-up has given the OBProxy up, perhaps together with the source.
+  // This follow-up says that a cluster has left while its OBProxy is still in the source. A user who closes it has
+  // given the OBProxy up, perhaps together with the source.
   if (includesFollowUp(request.closedFollowUps, { kind: 'obproxy-left-behind', proxy: name })) return false;
 
-  // A doubt from an earlier check remains until a read succeeds.
+  // A doubt from the last check remains until a read succeeds: that check had to be repeated too (`unread`), or it
+  // found the OBProxy in no OCP and awaits a second read (`missingSince`).
   const memory = proxyMemories.get(request.id);
   if (memory?.unread.includes(name) || memory?.missingSince.has(name)) return true;
 
-  // A check since the request's end has left no doubt.
+  // The last check ran after the request's end, and left no such doubt.
   if (memory?.stage === 'ended') return false;
 
   // It may have left if Moveout has asked for its move-out, or if one of its clusters has left.
@@ -93,11 +99,13 @@ export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRe
   const watched = listWatchedProxies(engine, request);
   if (watched.length === 0) return undefined;
 
-  // A check is due at once if none has run in the request's current stage, or if the last one could not be stored.
+  // A check is due at once if none has run in the request's current stage (see `getStage`), or if the last one could
+  // not be stored.
   const memory = engine.proxyMemories.get(request.id);
   if (memory?.stage !== getStage(request) || memory.unstoredChecks !== undefined) return 0;
 
-  // An open request polls its OBProxies. An ended one does so only while one is in doubt or may move soon.
+  // An open request polls its OBProxies. An ended one does so only while one may move soon or is in doubt: its
+  // disappearance awaits a second read, or the source could not be read.
   const isInDoubt = memory.missingSince.size > 0 || memory.unread.length > 0;
   const isUrgent = isInDoubt || watched.some((proxy) => mayMoveSoon(request, proxy));
   if (hasEnded(request) && !isUrgent) return undefined;
@@ -137,7 +145,8 @@ function listWatchedProxies(
   // All are watched until a check has run after the request's end, and its results are stored.
   if (memory?.stage !== 'ended' || memory.unstoredChecks !== undefined) return proxies;
 
-  // After that, only those are watched that have a follow-up, or may get one from the next read.
+  // After that, only those are watched that have a follow-up, or may get one from the next read: because they have
+  // just disappeared, or because the source could not be read.
   const namesWithFollowUp = listFollowUps(request).map(({ proxy }) => proxy);
   return proxies.filter(
     ({ name }) =>
@@ -191,7 +200,7 @@ async function storeChanges(
     throw error;
   }
 
-  // A disappearance that is stored needs no timer anymore.
+  // A disappearance that is stored needs no timer anymore. The new memory also drops any results that were unstored.
   for (const { proxy } of confirmed) missingSince.delete(proxy);
   engine.proxyMemories.set(request.id, { ...memory, missingSince });
 }

@@ -39,7 +39,8 @@ export async function reconcileMigrations(
   const request = (await engine.requestStore.read(requestId))?.request;
   if (request === undefined) return undefined;
 
-  // Every change to the request runs this queue, but blocked and waiting migrations are observed only when one is due.
+  // Every change to the request runs this queue. The active lane always proceeds, but blocked and waiting migrations
+  // are observed only when one is due. `idleMs` is the time until then, and infinite if the lane is empty.
   if (lane !== 'active') {
     const memory = engine.memories.get(requestId) ?? {};
     const idleMs = getTimeUntilWatch({ ...readClocks(engine), request }, lane, memory);
@@ -54,6 +55,8 @@ export async function reconcileMigrations(
   for (const index of request.migrations.keys()) {
     try {
       const { pass, plan } = await runMigration(engine, shared, index, lane);
+
+      // The lane runs again when its shortest wait ends. A plan without `waitMs` waits until the request changes.
       if (plan.waitMs !== undefined) waitMs = Math.min(waitMs, plan.waitMs);
 
       // A precheck can be slow, which leaves the other reads too old to hand on.
@@ -125,6 +128,7 @@ function logObservation(
   { request, migration }: PlannerContext,
   { basis, commands }: Plan,
 ): void {
+  // The basis is the observation from which a plan follows. Without one, there is nothing to log.
   if (basis === undefined) return;
 
   // A plan that needs more reads is made again, so its observation would be logged twice.
@@ -206,6 +210,7 @@ export function saveMemory(
   engine.memories.set(id, { ...engine.memories.get(id), [index]: memory });
 
   // The memory is saved after every plan, so a step or an outage is logged only if it differs from the last one.
+  // A step is a row of the transition table.
   const { transition } = memory;
   const fields = { request: id, clusters: getMigration(request, index).clusters.join(', ') };
   if (transition !== undefined && transition !== before.transition) {
@@ -222,7 +227,8 @@ export function saveMemory(
 function getOutageLogFields({ delay }: MigrationMemory) {
   if (delay === undefined) return undefined;
 
-  // It is normal for an OCP to lag behind an operation.
+  // It is normal for an OCP to lag behind an operation: it does not list the task or the result yet, or the arriving
+  // cluster has no stable status yet.
   const cause = delay.failure.cause?.code;
   const isLag = cause === 'operation-unlisted' || cause === 'result-unlisted' || cause === 'cluster-busy';
   if (isLag) return undefined;

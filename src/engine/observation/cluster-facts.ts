@@ -19,9 +19,11 @@ type SelectedFacts =
 /**
  * Reads what the preflight checks need to know about the clusters that a user has selected in an OCP.
  *
+ * A key that the OCP no longer lists is left out of the result. The form notices that, and tells the user.
+ *
  * @param withStandbys Whether the standbys of a selected primary are included even if `keys` lacks them.
  * @throws {OcpError} If that OCP cannot be read.
- * @throws {PreconditionError} If a cluster has just disappeared.
+ * @throws {PreconditionError} If a cluster is in the list, but is gone a moment later when its details are read.
  */
 export function fetchSelectedFacts(
   engine: EngineContext,
@@ -29,7 +31,8 @@ export function fetchSelectedFacts(
   keys: readonly string[],
   withStandbys: boolean,
 ): Promise<SelectedFacts> {
-  const sources = engine.ocps.map(({ name }) => ({ ocp: name }));
+  // Every OCP is read, because any of them may manage a standby or use one of a cluster's hosts.
+  const allOcps = engine.ocps.map(({ name }) => ({ ocp: name }));
 
   return evaluate(engine, (snapshot) => {
     // Find the clusters in the OCP's list, without its stale records, and group them into migrations.
@@ -43,7 +46,7 @@ export function fetchSelectedFacts(
     if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) return { tooMany: selected.flat() };
 
     const requireFacts = (cluster: ClusterSummary) => {
-      const facts = readClusterFacts(snapshot, sources, cluster);
+      const facts = readClusterFacts(snapshot, allOcps, cluster);
       if (facts === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp: ocpName } });
       return facts;
     };

@@ -19,12 +19,17 @@ export async function fetchTaskReport(
   const migrationIndex = findActiveMigrationIndex(request) ?? fallbackIndex;
   const migration = getMigration(request, migrationIndex);
 
+  // The history has the migration's most recent task, if it has had any. Its intent says whether the task runs in the
+  // source or the target.
   const storedTask = migration.history.task;
   if (storedTask === undefined) return { migrationIndex };
 
   const ocpName = getOcpName(spec, storedTask.intent.ocp);
   try {
     const task = await getOcpByName(engine, ocpName).fetchTask(storedTask.id);
+
+    // The report has no task if OCP no longer has it, or if a reinstalled OCP has reused its ID for another cluster.
+    // `toOperationTask` detects the latter, and also replaces the subtasks' addresses with host names.
     return {
       migrationIndex,
       ocp: ocpName,

@@ -38,6 +38,7 @@ export async function prepareAction(
   userId: string,
   kind: ActionKind,
 ): Promise<ActionPreparation | { readonly kind: 'denied'; readonly denial: Denial }> {
+  // The user must have the role for the action. An approval also needs a requester who is still active in Slack.
   const actor = await fetchActor(engine, userId);
   const denial =
     checkPermission(request.spec.requester, kind, actor) ?? (await checkRequester(engine, request, kind));
@@ -47,7 +48,8 @@ export async function prepareAction(
   const isAvailable = getRequestStatus(engine, request).actions.some((action) => action.kind === kind);
   if (!isAvailable) return { kind: 'denied', denial: 'action-unavailable' };
 
-  // The user must know if an OCP that may manage the clusters by now cannot be asked.
+  // Some actions could give a cluster two managers, such as a rollback while the target may have taken it over.
+  // The confirmation names each OCP that cannot rule that out, so that the user can decide to go on without it.
   const unreachableOcps = await findUnreachableOcps(engine, request, kind);
 
   // An action that leads to a takeover, such as a rollback, also asks for what the receiving OCP needs.
@@ -86,12 +88,15 @@ export async function handleAction(
       // The secrets are saved only now, so that a denied action does not replace earlier ones.
       if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
 
-      // An action that ends a migration or a pause is stored together with a check of the clusters.
+      // An action that ends a migration or a pause is stored together with a check of the clusters, so that a bad
+      // result is known before the next migration starts. A cancellation gets no such check, because its event only
+      // closes the request. It records the doubts about the clusters that have not started instead.
       const buildCheckEvents = await runDueChecks(engine, request, decision.events);
       const checkEvents =
         action.kind === 'cancel' ? markMissingClusters(engine, request) : buildCheckEvents(request);
 
-      // A check can pause the request. It must follow a Resume, which would otherwise end that new pause too.
+      // A check normally precedes the decision, so that a migration ends with its results known. But a bad result
+      // pauses the request, and a Resume ends all earlier pauses, so there the check must come last.
       if (action.kind === 'resume') return { kind: 'allowed', events: [...decision.events, ...checkEvents] };
       return { kind: 'allowed', events: [...checkEvents, ...decision.events] };
     },
@@ -104,8 +109,8 @@ export async function handleAction(
 }
 
 /**
- * Returns the events that mark a cluster's location as unknown, for each migration that has not started and has an
- * unexpected observation that is not confirmed yet.
+ * Returns the events that mark a cluster's location as unknown, for each migration that has not started and whose
+ * last observation had a surprise.
  *
  * Suppose that hz has just stopped listing `payments`, and the request is canceled before a second read. The unknown
  * location makes Moveout keep checking the cluster, which may be unmanaged.
@@ -116,7 +121,8 @@ function markMissingClusters(engine: EngineContext, { id, migrations }: Migratio
     return isPending(migration) && surprises.length > 0;
   });
 
-  // A check without `ocps` means that the location is unknown.
+  // A check without `ocps` means that the location is unknown. Nothing proves yet that the cluster has left the source,
+  // so its backups need no check.
   return doubtfulMigrations
     .flatMap(({ clusters }) => clusters)
     .map((cluster) => ({ type: 'cluster-checked', cluster, check: { hasLeft: false, backups: {} } }));
@@ -135,11 +141,13 @@ async function decideOnFreshData(
     return { kind: 'denied', denial: 'action-unavailable' };
   }
 
+  // A recovery action depends on where the clusters are now, so they are observed first.
   const locationsByIndex = await fetchCurrentLocations(engine, request, action.kind);
   const decision = decideAction(request, action, actor, locationsByIndex);
   if (decision.kind === 'denied' || decision.events.length === 0) return decision;
 
-  // Slack is asked about the requester's account only if the action would otherwise take effect.
+  // An approval also needs an active requester. Slack is asked about that only if the action would otherwise take
+  // effect: a repeated approval, for example, is not denied but has no events.
   const denial = await checkRequester(engine, request, action.kind);
   return denial === undefined ? decision : { kind: 'denied', denial };
 }
@@ -177,6 +185,7 @@ async function fetchCurrentLocations(
   request: MigrationRequest,
   kind: ActionKind,
 ): Promise<Map<number, CurrentLocations>> {
+  // The table of actions says which migrations to observe. There are none for an action such as Approve.
   const indexes = ACTIONS[kind].listObserved?.(request) ?? [];
   const results = await evaluate(engine, (snapshot) =>
     readEach(indexes, (index) => {
@@ -185,6 +194,7 @@ async function fetchCurrentLocations(
     }),
   );
 
+  // An observation returns only the fields of the memory that it sets, so the others are kept.
   for (const { index, memory } of results) {
     saveMemory(engine, request, index, { ...getMemory(engine, request.id, index), ...memory });
   }

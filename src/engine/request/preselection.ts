@@ -29,6 +29,7 @@ export async function fetchPreselection(
   client: OcpClient,
   keys?: readonly string[],
 ): Promise<Preselection> {
+  // The requests say which clusters are locked. The resources, such as hosts and OBProxies, decide the order.
   const requests = await engine.requestStore.listActive();
   const [listed, resources] = await Promise.all([client.listClusters(), client.fetchResources()]);
 
@@ -44,6 +45,8 @@ export async function fetchPreselection(
   const checked = new Set<ClusterSummary>();
   const reasons = new Map<ClusterSummary, OmissionReason>();
   async function checkTenants(cluster: ClusterSummary): Promise<void> {
+    // A name like those of OCP's own tenants suggests a metadata cluster. If the tenants cannot be read, the suspicion
+    // is `unknown`, and the cluster is omitted too.
     const tenantNames = await client.listTenantNames(cluster.id).catch(ignoreOperationalError);
     const { kind } = assessMetadataSuspicion(cluster, tenantNames);
     checked.add(cluster);

@@ -22,7 +22,8 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
   await deleteUnneededSecrets(engine.secretStore, request);
   const recheckAt = await runRechecks(engine, request);
 
-  // An ended request has no deadlines. It is archived once no further check is due.
+  // An ended request has no deadlines, and nothing is left to plan, so the planner's memory of it can go.
+  // It is archived once no further check is due.
   if (hasEnded(request)) {
     engine.memories.delete(requestId);
     return recheckAt ?? archiveWhenDone(engine, request);
@@ -49,6 +50,7 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
 
 /** Runs the checks that cannot wait for the hourly one, and returns when to look again; `undefined` if there are none. */
 async function runRechecks(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
+  // Each delay is zero if that check is due now, and `undefined` if the hourly check is enough.
   const clusterDelayMs = getRecheckDelayMs(engine, request);
   const proxyDelayMs = getProxyCheckDelayMs(engine, request);
 

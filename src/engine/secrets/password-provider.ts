@@ -18,7 +18,8 @@ interface ProvidedPasswords {
 /**
  * Fetches the root@sys and proxyro@sys passwords of each cluster from the password command.
  *
- * @param known The secrets that were entered or stored. The command need not know a proxyro@sys password among them.
+ * @param known The secrets that were entered or stored. If they have a cluster's proxyro@sys password, it does not
+ * matter that the command fails for it.
  */
 export async function fetchProvidedPasswords(
   readPassword: PasswordProvider,
@@ -39,7 +40,8 @@ export async function fetchProvidedPasswords(
       // A command that fails throws a PreconditionError. Anything else is a bug.
       if (!(error instanceof PreconditionError)) throw error;
 
-      // Every cluster needs its root@sys password, but only one behind an OBProxy needs that of proxyro@sys.
+      // Every cluster needs its root@sys password. Only one that may be behind an OBProxy (`proxied`) needs that of
+      // proxyro@sys, so otherwise a failure of the second call is harmless.
       const needsProxyro = proxied.includes(key) && known['proxyro@sys']?.[key] === undefined;
       const lacksRoot = !(key in rootPasswords);
       if (lacksRoot || needsProxyro) missing[key] = { kind: 'failed', failure: error.failure };

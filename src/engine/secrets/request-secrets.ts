@@ -13,7 +13,10 @@ import { OperationalError } from '../../ports/errors.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 
-/** Loads a request's secrets. They are empty if none are stored, or if they were encrypted with another bot token. */
+/**
+ * Loads a request's secrets. They are empty if none are stored, or if they cannot be decrypted. Without a key file, the
+ * store derives its key from the bot token, so that happens when the token is replaced.
+ */
 export async function loadRequestSecrets(
   secretStore: SecretStore,
   requestId: string,
@@ -93,7 +96,7 @@ export async function deleteUnneededSecrets(
 
   const unfinished = migrations.filter(isUnfinished);
 
-  // The encryption key is needed only to export credential files.
+  // The encryption key is needed only to export credential files. The history names each cluster's delivered file.
   const hasUndeliveredCredentials = unfinished.some(({ clusters, history }) =>
     clusters.some((key) => !(key in history.credentialFiles)),
   );
@@ -128,7 +131,8 @@ export async function deleteRejectedSecret(
   sent: SentSecrets,
   { kind, certainty }: Failure,
 ): Promise<void> {
-  // The failure must blame a secret, and be more than a guess.
+  // The failure's kind must blame a secret. OCP's error must also be definite, because a password that only seems
+  // wrong may be due to an unreachable host.
   const field = kind && SECRET_FIELD_BY_FAILURE[kind];
   if (field === undefined || certainty !== 'definite') return;
 
@@ -158,6 +162,7 @@ export async function deleteStaleSecrets({
   requestStore,
 }: Pick<EngineContext, 'secretStore' | 'requestStore'>): Promise<void> {
   for (const requestId of await secretStore.listIds()) {
+    // A request needs its secrets if it exists and has not ended.
     const isNeeded = await requestStore.read(requestId).then(
       (stored) => stored !== undefined && !hasEnded(stored.request),
       (error: unknown) => {
@@ -168,7 +173,8 @@ export async function deleteStaleSecrets({
     );
     if (isNeeded) continue;
 
-    // Secrets that cannot be decrypted are kept, because an instance with another bot token may need them.
+    // The store lists secrets that it cannot decrypt, but does not return them. They are kept, because an instance with
+    // another bot token may need them.
     const canDecrypt = (await secretStore.get(requestId)) !== undefined;
     if (canDecrypt) await secretStore.delete(requestId);
   }

@@ -33,6 +33,8 @@ const GIVE_UP_POLL_MS = 1_000;
  * OCP logs in to the cluster through one of its hosts. That host may be down, so a few are tried in turn, until
  * the result is conclusive.
  *
+ * @param stage Decides which objections are ignored because a later step resolves them. Before the move-out, for
+ * example, it is fine that the source still manages the cluster.
  * @param shouldGiveUp Asked every second while OCP has not responded.
  * @returns The parameters for the takeover, or why it is not possible.
  * @throws {OcpError} If the call was not sent, or if it got no response and no other host gave a probable
@@ -73,7 +75,8 @@ export async function runPrecheck(
       continue;
     }
 
-    // Even if OCP has no objection, Moveout may lack the settings for the hosts that OCP must add.
+    // The precheck passes if OCP has no objection that counts, and Moveout has the settings for the hosts that OCP must
+    // add. Conflicts between tenant service names are only passed on, for a warning.
     let hostFailure = findPrecheckFailure(client.name, clusterSpec, result, stage);
     if (hostFailure === undefined) {
       const newHosts = resolveNewHostParams(client.name, clusterSpec, result, secrets);
@@ -87,14 +90,15 @@ export async function runPrecheck(
       hostFailure = newHosts.failure;
     }
 
-    // Another host is tried only if it could get a different result. A failure with a kind names a probable cause.
+    // Another host is tried only if it could get a different result, for example if a password only seems wrong because
+    // this host is unreachable. Such a failure still has a `kind`, such as `wrong-password`, which is a probable cause.
     if (isConclusive(hostFailure, result)) return explainRejection(client, clusterSpec, hostFailure);
     lastFailure = hostFailure;
     if (hostFailure.kind !== undefined) firstProbableCause ??= hostFailure;
   }
 
   // No host was conclusive. A probable cause is reported first, so that a later host that is down cannot hide
-  // a wrong password, which counts toward the limit on guesses.
+  // a wrong password. Users may enter only a limited number of those, so each must be noticed.
   const failure = firstProbableCause ?? lastFailure;
   if (failure instanceof OcpError) throw failure;
   return explainRejection(client, clusterSpec, failure);
@@ -123,6 +127,8 @@ function createGiveUpCheck(
   key: string,
 ): () => Promise<boolean> {
   const deadline = monotonicClock.now().getTime() + timeouts.precheckMs;
+
+  // `changeSeq` is the position of the migration's last event that was more than an observation.
   const getChangeSeq = ({ migrations }: MigrationRequest) =>
     migrations.find(({ clusters }) => clusters.includes(key))?.history.changeSeq;
 
@@ -154,11 +160,13 @@ async function fetchPrecheckResult(
   try {
     return await client.precheckTakeover(params);
   } catch (error) {
+    // Another host would not help against a bug, or against an OCP that the call has not even reached.
     if (!(error instanceof OcpError) || error.outcome === 'not-sent') throw error;
 
     // The error is returned instead of thrown, so that the caller can try another host.
     if (error.outcome === 'unknown') return error;
 
+    // OCP has answered with an error, which counts as an objection to the takeover.
     return { valid: false, objections: [error.failure], unknownHosts: [] };
   }
 }
@@ -194,12 +202,14 @@ export async function precheckWithStoredSecrets(
     return result;
   };
 
-  // The first attempt uses the stored secrets. If a password is missing, it fails without asking OCP.
+  // The first attempt uses the stored secrets. If a password is missing, it fails without asking OCP. Every cluster
+  // needs that of root@sys, and one that may be behind an OBProxy also that of proxyro@sys.
   const isProxied = spec.proxied?.includes(key) === true;
   const missingPassword = findMissingPassword(stored, key, isProxied);
   const firstResult = missingPassword ?? (await precheckWith(stored));
 
-  // The password command runs only for a missing or rejected password. It cannot fix an SSH credential.
+  // The password command (`readPassword`) is optional, and runs only for a missing or rejected password. Both count as
+  // credential failures, as does a rejected SSH credential, which the command cannot fix.
   const isPasswordWrong =
     firstResult.kind === 'failed' &&
     isCredentialFailure(firstResult.failure) &&
@@ -217,7 +227,8 @@ export async function precheckWithStoredSecrets(
   // The second attempt uses the command's passwords.
   const secondResult = await precheckWith(mergeSecrets(stored, provided.secrets));
 
-  // Secrets that exist but seem empty were encrypted with another bot token, and must not be overwritten.
+  // The command's passwords are stored if they have worked. But secrets that exist and seem empty could not be
+  // decrypted, for example after a change of the bot token from which the key derives, and must not be overwritten.
   const isUndecryptable =
     Object.keys(stored).length === 0 && (await engine.secretStore.listIds()).includes(request.id);
   if (secondResult.kind === 'failed' || isUndecryptable) return secondResult;

@@ -36,8 +36,9 @@ async function fetchTakeoverRequirements(
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
   const newHosts = difference(uniq(hosts.map(({ address }) => address)), knownHosts);
 
-  // A primary that an OBProxy serves needs its proxyro password. The requests are asked as well as the cluster.
-  // The source forgets the links of an OBProxy that has moved out, but the request that recorded it does not.
+  // A takeover without the proxyro password might reset it and lock an OBProxy out, so a primary that one serves
+  // (a proxied one) needs that password. The requests are asked as well as the cluster's links, because the source
+  // forgets the links of an OBProxy that has moved out, but the request that recorded it does not.
   const requests = await requestStore.listActive();
   const proxiedKeys = [...proxied, ...requests.flatMap(listProxiedClusters)];
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
@@ -46,7 +47,7 @@ async function fetchTakeoverRequirements(
     return proxiedKeys.includes(getClusterKey(cluster)) || linkedProxies.length > 0;
   });
 
-  // An OCP that manages nothing else may still list its own metadata cluster.
+  // The OCP looks like a new installation if it lists at most one cluster, which may be its own metadata cluster.
   const isOcpEmpty = (await client.listClusters()).length < 2;
 
   return {
@@ -75,11 +76,13 @@ export async function fetchTargetRequirements(
   client: OcpClient,
   clusters: readonly Cluster[],
 ): Promise<{ readonly takeoverRequirements: TakeoverPrompts; readonly backupSupport: BackupSupport }> {
-  // A cluster for which the password command has a proxyro password is treated as proxied.
+  // A proxied cluster is one that must not be taken over without its proxyro password. If the password command has
+  // that password, the cluster is treated as proxied even if no OBProxy is linked to it.
   const provided = await findProvidedProxyroPasswords(engine, clusters);
   const requirements = await fetchTakeoverRequirements(engine, client, clusters, provided);
 
   // With a password command, the form asks for no root password, and only for the proxyro passwords that it lacks.
+  // Those are optional here. The form makes them required for the proxied clusters.
   const { clusters: keys } = requirements;
   const passwords: PasswordPrompt[] = [
     { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
@@ -103,8 +106,8 @@ export async function fetchRecoveryPrompts(
   const { clusters, proxied } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
 
-  // Every cluster needs its root password. It needs that of proxyro if it is proxied, or if its migration has
-  // stalled because this OCP demanded it.
+  // Every cluster needs its root password. It needs that of proxyro if it is proxied, or if its migration's most
+  // recent stall was that this OCP found that password wrong or missing.
   const demanded = migrations
     .filter(
       ({ history: { stall } }) =>
@@ -113,7 +116,8 @@ export async function fetchRecoveryPrompts(
     .flatMap((migration) => migration.clusters);
   const neededKeys = { 'root@sys': clusters, 'proxyro@sys': [...proxied, ...demanded] };
 
-  // An input is required only if a password that is needed is not stored, and no password command can provide it.
+  // The dialog also has inputs for stored passwords, so that the operator can replace them. An input is required only
+  // if a password that is needed is not stored, and no password command can provide it.
   const passwords = listRecoveryPasswords(clusters, stored).map((prompt) => {
     const { account } = prompt;
     const isMissing = prompt.clusters.some(
@@ -122,5 +126,6 @@ export async function fetchRecoveryPrompts(
     return { ...prompt, isRequired: isMissing && engine.readPassword === undefined };
   });
 
+  // The dialog also gets the settings for new hosts that were chosen for an earlier attempt in this OCP.
   return { ...requirements, passwords, chosenHostSettings: stored.hosts?.[client.name] };
 }

@@ -39,7 +39,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const client = getOcpByName(engine, prompts.ocp);
 
   // Collect the secrets to try. Entered ones override those of the password command, which runs only for the form.
-  // For an action on an existing request, its stored secrets supply the rest.
+  // Only the form passes a `spec`. An action passes a `requestId`, and that request's stored secrets supply the rest.
   const usesPasswordCommand = spec !== undefined && readPassword !== undefined;
   const provided = usesPasswordCommand
     ? await fetchProvidedPasswords(readPassword, spec, migrations.flat(), input.secrets)
@@ -49,8 +49,9 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const secrets = mergeSecrets(stored, newSecrets);
 
   const precheckCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
-    // This stage waives objections that the move-out resolves. That is safe for a recovery action too, which uses
-    // only the wrong passwords of this result.
+    // This stage ignores the objections that the migration resolves: that the source still manages the cluster, and
+    // that a standby's primary must come first, if the migration has several clusters. That is safe for a recovery
+    // action too, which uses only the wrong passwords of this result.
     const stage = { kind: 'before-move-out', clusterCount } as const;
 
     // OCP is not asked about a cluster for which the password command has failed.
@@ -82,6 +83,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
     if (account === undefined) {
       rejections.push({ cluster, failure });
     } else {
+      // If no password was sent, OCP has tried its default. The user is then asked to enter one, not to correct it.
       wrongPasswords.push({
         cluster,
         failure,
@@ -91,7 +93,8 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
     }
   }
 
-  // Only a password that the user has just entered counts toward the limit on guesses.
+  // The caller limits each user's wrong passwords, so that the dialog cannot be used to guess them. Only one that the
+  // user has just entered counts, not a stored or omitted one.
   const hasGuess = wrongPasswords.some(
     ({ account, cluster }) => input.secrets[account]?.[cluster] !== undefined,
   );
@@ -111,6 +114,7 @@ function findPromptedAccount(
   cluster: string,
   failure: Failure,
 ): DatabaseAccount | undefined {
+  // Some kinds of failure blame a secret. For example, `wrong-password` blames that of root@sys.
   const blamedField = failure.kind && SECRET_FIELD_BY_FAILURE[failure.kind];
   const prompt = passwords.find(
     ({ account, clusters }) => account === blamedField && clusters.includes(cluster),
