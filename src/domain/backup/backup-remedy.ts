@@ -34,17 +34,22 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
     case 'not-ready':
     case 'rejected':
     case 'unlisted':
+      // Moveout's attempt has left nothing that OCP lists, so the strategy can be sent again.
       return 'retry-backups';
     case 'task-failed':
       // Moveout never sends a strategy that OCP lists. If the failed task has left one, only that task can finish it.
+      // If it has left none, the strategy can be sent again.
       return state.isListed ? 'retry-task' : 'retry-backups';
     case 'task-running':
       return 'await-task';
     case 'manual':
+      // Only the console can create it, for example because OCP has masked its storage key.
       return 'create-strategy';
     case 'paused':
+      // It exists, but its schedule was active before the move and is now off.
       return 'resume-schedule';
     case 'unreadable':
+      // Moveout cannot tell whether it is missing, so someone must look in the console.
       return 'check-strategy';
     case 'no-response':
       return 'check-ocp';

@@ -71,7 +71,8 @@ export function checkCluster(
   const lastCheck = request.checks[getClusterKey(clusterSpec)];
   const expectedOcps = listExpectedOcps(subject);
 
-  // Ask every OCP whether it manages the cluster.
+  // Ask every OCP whether it manages the cluster. An unknown location is worth a result only if the answers that did
+  // arrive prove the last one wrong.
   const answers = readEach(sources, (source) => readAnswer(snapshot, source, subject, expectedOcps));
   const whereabouts = combineAnswers(answers, expectedOcps);
   const { managers, entry, hasMoved } = whereabouts;
@@ -82,7 +83,8 @@ export function checkCluster(
   const hasNewEntry = entry !== undefined && lastId !== undefined && entry.id !== lastId;
 
   // A move-out deletes a cluster's strategies. So they need a check only once it has left the source, and what the
-  // last check found no longer applies if it has moved since.
+  // last check found no longer applies if it has moved since. They are read from the one OCP that manages it, so
+  // without such an `entry` there is nothing to read.
   const hasLeft = hasEverLeftSource(subject, whereabouts);
   let backupCheck: EntryCheck = { backups: {} };
   if (hasLeft && entry !== undefined) {
@@ -96,10 +98,13 @@ export function checkCluster(
   if (managers !== undefined) location.ocps = managers;
   if (silentOcps.length > 0) location.silentOcps = silentOcps;
 
-  // Any change may come from a stale list. Only one for the better is believed at once: an unmanaged cluster has
-  // arrived in a new OCP. If it is back in the source, that list may simply be from before the move-out.
+  // A move or a new ID may come from a stale list, so it needs a second read. Only a move for the better is believed at
+  // once: a cluster that was in no OCP has arrived in exactly one. The source does not count, because its list may
+  // simply be from before the move-out.
   const hasArrived = expectedOcps.length === 0 && entry !== undefined && entry.ocp !== request.spec.source;
   const needsSecondRead = hasMoved ? !hasArrived : hasNewEntry;
+
+  // An empty list may only mean that its OCP is restarting, so the engine waits longer before it believes such a loss.
   const isListEmpty = answers.some(
     ({ ocpName, presence }) => expectedOcps.includes(ocpName) && hasEmptyList(presence),
   );
@@ -113,6 +118,7 @@ export function listExpectedOcps({ request, migration, clusterSpec }: CheckSubje
   const lastManagers = request.checks[key]?.ocps;
   if (lastManagers !== undefined) return lastManagers;
 
+  // Every outcome but a hand-off implies a location. The migration has ended, so the default only satisfies the type.
   const { outcome = 'handed-off', knownLocations, history } = migration;
   if (outcome !== 'handed-off') return listOcpsAt(request.spec, LOCATION_BY_OUTCOME[outcome]);
 
@@ -130,6 +136,8 @@ function readAnswer(
   expectedOcps: readonly string[],
 ): OcpAnswer {
   const ocpName = source.ocp;
+
+  // Tell the classifier what to expect. If the migration's source should no longer have the cluster, it has released it.
   let location: Expectation['location'] = 'elsewhere';
   if (expectedOcps.includes(ocpName)) location = 'here';
   else if (ocpName === request.spec.source) location = 'released';
@@ -140,7 +148,8 @@ function readAnswer(
   // waits longer before it believes that; see `CheckReading.isListEmpty`.
   if (hasEmptyList(presence)) return { ocpName, presence, isManaged: false };
 
-  // An OCP that has released the cluster may have been decommissioned since, so its silence counts as a no.
+  // An OCP that has released the cluster may have been decommissioned since, so its silence counts as a no. That
+  // does not apply if it shows any sign of the cluster, such as an entry with an unclear status.
   if (location === 'released' && !mayHaveCluster(presence)) return { ocpName, presence, isManaged: false };
 
   return { ocpName, presence, isManaged: isManaging(presence) };
@@ -148,6 +157,7 @@ function readAnswer(
 
 /** Concludes from the answers of all configured OCPs which of them manage the cluster. */
 function combineAnswers(answers: readonly OcpAnswer[], expectedOcps: readonly string[]): Whereabouts {
+  // One clear answer that differs from the expectation proves a move, even if other answers are missing.
   const clearAnswers = answers.filter(({ isManaged }) => isManaged !== undefined);
   const managers = clearAnswers.filter(({ isManaged }) => isManaged);
   const hasMoved = clearAnswers.some(
@@ -173,12 +183,15 @@ function hasEverLeftSource(
 ): boolean {
   const { source } = request.spec;
   const key = getClusterKey(clusterSpec);
+
+  // An earlier check or the migration itself may have recorded that it left.
   if (request.checks[key]?.hasLeft || migration.history.departed.includes(key)) return true;
 
-  // A takeover assigns a new ID, so another ID in the source means that the cluster has left and returned.
+  // Exactly one OCP manages it. It has left if that is not the source, or if the source has it under another ID than in
+  // the spec: a takeover assigns a new ID, so the cluster has left and returned.
   if (entry !== undefined) return entry.ocp !== source || entry.id !== clusterSpec.id;
 
-  // No OCP manages it, or several do, or that is unknown. An unknown location proves nothing.
+  // If no OCP manages it or several do, it has left unless the source is among them. An unknown location proves nothing.
   return managers !== undefined && !managers.includes(source);
 }
 
@@ -187,6 +200,7 @@ function listSilentOcps(
   { request, migration, clusterSpec }: CheckSubject,
   answers: readonly OcpAnswer[],
 ): string[] {
+  // The first check starts with all OCPs that were waived during the migration, and each later one with those left.
   const lastCheck = request.checks[getClusterKey(clusterSpec)];
   const doubtedOcps = lastCheck === undefined ? migration.history.doubtedOcps : lastCheck.silentOcps;
 

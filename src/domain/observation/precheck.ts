@@ -100,7 +100,8 @@ export function resolveNewHostParams(
     return { kind: 'failed', failure: { cause: { code: 'host-type-missing', ...subject } } };
   }
 
-  // The port is the one that the source reported. The request has none for a host that was added since.
+  // The port is the one that the source reported. The request has none for a host that was added since, so the default
+  // applies if all unknown hosts are such.
   const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
   const sshPorts = uniq(newHosts.map((host) => host.sshPort));
   if (sshPorts.length > 1) {
@@ -123,7 +124,7 @@ export function findPrecheckFailure(
   stage: PrecheckStage,
 ): Failure | undefined {
   // OCP checks whichever cluster responds at the address, so its verdict counts only if that is the right one.
-  // A refusal need not name a cluster, because none may have responded.
+  // An acceptance must therefore name the cluster. A refusal need not, because none may have responded.
   const key = getClusterKey(clusterSpec);
   const respondingKey = cluster && getClusterKey(cluster);
   const isOtherCluster = respondingKey !== undefined && respondingKey !== key;
@@ -138,7 +139,8 @@ export function findPrecheckFailure(
   const remaining = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
   if (objections.length > 0 && remaining.length === 0) return undefined;
 
-  // The failure has the kind of the first remaining objection, and quotes OCP's words for all of them.
+  // The failure has the kind of the first remaining objection, and quotes OCP's words for all of them. The two flags
+  // add advice to its message: to start a stopped cluster, which cannot respond, and to correct a host's IDC or region.
   const isStopped = clusterSpec.status === 'STOPPED';
   const hasIdcMismatch = remaining.some(({ kind }) => kind === 'idc-mismatch');
   const quotation = remaining.flatMap(({ detail }) => detail ?? []).join(' ');

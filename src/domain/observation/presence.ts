@@ -162,7 +162,8 @@ function classifyUnlisted(
   }
 
   // A host that runs the cluster suggests that the list hides it. An offline host counts only where the cluster is
-  // expected.
+  // expected. Elsewhere, a sign of the cluster needs an online host, as in `classifyListed`: an OCP that was restored
+  // from a backup has outdated records, but reaches none of their hosts.
   const key = getClusterKey(cluster);
   const credibleHosts = isExpected ? hosts : hosts.filter((host) => !isOffline(host));
   if (credibleHosts.some((host) => runsCluster(host, key))) {
@@ -184,6 +185,9 @@ function classifyListed(
   { location, isOperating }: Expectation,
 ): Presence {
   const presence = classifyStatus(snapshot, source, entry);
+
+  // Only a claim to manage the cluster is doubted, and only if neither its recorded location nor an open operation in
+  // this OCP explains the entry.
   const isEntryExpected = location === 'here' || isOperating;
   if (!isManaging(presence) || isEntryExpected) return presence;
 
@@ -205,7 +209,8 @@ function classifyStatus(snapshot: Snapshot, source: ReadSource, entry: ClusterSu
   const { status } = entry;
   if (MANAGED_STATUSES.includes(status)) return { kind: 'managed', entry };
 
-  // These two statuses stay after their task has failed or was aborted, so only the task tells what they mean.
+  // These two statuses stay after their task has failed or was aborted, so only the task tells what they mean. Without
+  // a task, or with any other status, which is undocumented, the presence is unknown.
   const isMovingOut = status === 'MOVINGOUT';
   const isTakingOver = status === 'TAKINGOVER';
   const task = isMovingOut || isTakingOver ? readCurrentTask(snapshot, source, entry) : undefined;
@@ -240,8 +245,11 @@ export function findEntry(
   const candidates = entries.filter((entry) => mayHaveKey(entry, key) && !isMovedOut(entry));
 
   for (const entry of candidates) {
-    // The entry that Moveout's own takeover has created needs no proof, even if it has no OceanBase ID yet.
+    // The entry that Moveout's own takeover has created needs no proof, even if it has no OceanBase ID yet. That ID
+    // is filled in, so that the entry has the cluster's key.
     if (entry.id === knownId) return { ...entry, obClusterId };
+
+    // Any other candidate without an OceanBase ID is left for the end, because a later one may match for certain.
     if (entry.obClusterId !== obClusterId) continue;
 
     // An unrelated cluster can have the same key, so the entry must also share a server with this one.

@@ -53,6 +53,7 @@ export function checkProxy(
   // Look for its servers in every OCP. They are recognized by address, because a takeover can rename the OBProxy.
   const servers = readEach(ocpNames, (ocpName) => {
     const listedProxies = deriveIfKnown(() => read(snapshot, { kind: 'proxies', ocp: ocpName }));
+    // An OCP that cannot be read keeps its part of the last result, here and for the clusters below.
     if (listedProxies === undefined) return lastCheck?.servers.filter(({ ocp }) => ocp === ocpName) ?? [];
 
     return listRecordedServers(proxy, ocpName, listedProxies);
@@ -64,6 +65,7 @@ export function checkProxy(
     const entries = deriveIfKnown(() => read(snapshot, { kind: 'clusters', ocp: ocpName }));
     if (entries === undefined) return lastClusters.filter(({ ocp }) => ocp === ocpName);
 
+    // A Moved Out entry is only a record of a cluster that has left this OCP.
     const managedKeys = entries.filter((entry) => !isMovedOut(entry)).map(getClusterKey);
     return proxy.serves.filter((key) => managedKeys.includes(key)).map((key) => ({ ocp: ocpName, key }));
   }).flat();
@@ -76,7 +78,8 @@ export function checkProxy(
   const check = { isInSource, hasLeft, servers, clusters };
   if (!isInNoOcp(check)) return check;
 
-  // It was found nowhere, but an OCP whose OBProxy servers are unknown may have taken it over.
+  // It was found nowhere, but an OCP whose OBProxy servers are unknown may have taken it over. The source is left out,
+  // because `isInSource` already answers for it.
   const unreadOcps = ocpNames.filter((ocpName) => ocpName !== source && !areServersKnown(snapshot, ocpName));
   return unreadOcps.length === 0 ? check : { ...check, unreadOcps };
 }

@@ -34,11 +34,12 @@ export function updateSightings(
   const existingSighting = findSighting(sightings, report);
   const otherSightings = sightings.filter((sighting) => sighting !== existingSighting);
 
-  // An OCP that is the cluster's recorded location must respond anyway, so it needs no sighting.
+  // An OCP that is the cluster's recorded location must respond anyway, so any sighting of it is dropped.
   if (role !== undefined && migration.knownLocations[key] === role) return otherSightings;
 
   // The read matters only if this OCP could get in the way of a takeover. For the source and the target, that is while
-  // the cluster awaits one. A third OCP counts at any time, because a running move-out is soon followed by a takeover.
+  // the cluster awaits one by the other. A third OCP counts whenever a takeover is planned, because even a move-out that
+  // is still running is soon followed by it.
   const isThirdOcp = role === undefined;
   const isTakeoverPlanned = migration.destination !== 'none';
   const canInterfere = (isThirdOcp && isTakeoverPlanned) || isAwaitingTakeoverElsewhere(migration, report);
@@ -49,8 +50,9 @@ export function updateSightings(
     return existingSighting === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
   }
 
-  // Only a clear no ends a sighting. An empty list is none, because an OCP that is restarting returns one although it
-  // has the cluster.
+  // Only a clear no ends a sighting: the OCP is known not to manage the cluster (`undefined` would be unknown), and has
+  // no unfinished takeover of it either. An empty list is no clear no, because an OCP that is restarting returns one
+  // although it has the cluster.
   const isClearlyGone =
     isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
   return isClearlyGone ? otherSightings : sightings;
@@ -61,7 +63,8 @@ function isSighting(
   { history, waivedOcps }: Migration,
   { ocp, role, key, presence }: PresenceReport,
 ): boolean {
-  // A list that shows the very entry that Moveout's move-out has removed is out of date.
+  // A sighting needs some sign of the cluster. The very entry that Moveout's move-out has removed, whose ID is in
+  // `removedIds`, is none: a new takeover would assign another ID, so that list is out of date.
   const isRemovedEntry =
     role === 'source' && presence.entry !== undefined && presence.entry.id === history.removedIds[key];
   if (!mayHaveCluster(presence) || isRemovedEntry) return false;
@@ -70,7 +73,7 @@ function isSighting(
   const isTakingOver = presence.kind === 'arriving' && presence.task.state === 'running';
   if (isManaging(presence) || isTakingOver) return true;
 
-  // Anything less, such as a failed takeover, is only a doubt. An operator may have chosen to continue despite it.
+  // Anything less, such as a failed takeover, is only a doubt. It counts unless an operator has waived this OCP.
   return !waivedOcps?.includes(ocp);
 }
 
@@ -83,6 +86,7 @@ export function isSightingUnresolved(
   sightings: readonly Sighting[],
   report: PresenceReport,
 ): boolean {
+  // A sighting can only hold up another OCP's takeover, and only until that is sent.
   if (!isAwaitingTakeoverElsewhere(migration, report)) return false;
 
   // An OCP that is seen to manage the cluster shows as its location, so nothing is in doubt.
@@ -92,6 +96,7 @@ export function isSightingUnresolved(
   // A takeover in the source or the target needs no wait here, because the transition table follows its task.
   if (presence.kind === 'arriving' && role !== undefined) return false;
 
+  // A clear no would have ended the sighting, so one that is still there is unresolved.
   return findSighting(sightings, report) !== undefined;
 }
 

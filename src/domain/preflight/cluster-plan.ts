@@ -29,7 +29,8 @@ export function createClusterSpec(
 ): ClusterSpec {
   const { cluster } = facts;
 
-  // Decide what happens to each host. `isOffline` is a stored flag, and those are never `false`.
+  // Decide what happens to each host. It is deletable if nothing else is known or suspected to run on it, and is deleted
+  // if the requester has also checked it. `isOffline` is a stored flag, and those are never `false`.
   const hostsToDelete: HostRef[] = [];
   const retainedHosts: HostRef[] = [];
   for (const host of sortHosts(cluster)) {
@@ -44,17 +45,19 @@ export function createClusterSpec(
       // must cover an unchecked offline host too, in case it comes back.
       retainedHosts.push({ ...hostRef, deleteIfOnline: true });
     } else if (disposition.kind === 'unknown') {
+      // An OCP has left open what else runs on it. The flag tells it from a host that is known to be in use.
       retainedHosts.push({ ...hostRef, isUseUnknown: true });
     } else {
       retainedHosts.push(hostRef);
     }
   }
 
-  // The spec keeps only the warnings of the preflight checks, and not their blockers.
+  // The spec keeps only the warnings of the preflight checks. Blockers are looked for again before the migration.
   const findings = runPreflight(facts, plan);
   const warnings = findings.filter((finding) => finding.level === 'warning').map(({ warning }) => warning);
 
-  // A rollback adds the deleted hosts to the source again, for which the source needs an SSH credential.
+  // A rollback adds the deleted hosts to the source again, for which the source needs an SSH credential. There is no
+  // warning if it is merely unknown (`undefined`) whether it has one.
   const mayDeleteHosts = hostsToDelete.length > 0 || retainedHosts.some((host) => host.deleteIfOnline);
   if (mayDeleteHosts && plan.hasSourceSshCredential === false) {
     warnings.push({ code: 'rollback-needs-credential', ocp: cluster.ocp });

@@ -66,6 +66,7 @@ function createProxySpec(
 
   // The clusters can leave first if the source can retain their addresses for the OBProxy, and if the target then gets
   // no host on which the OBProxy runs. Without a target, a shared host stays in the source, so it does not matter.
+  // Retaining an address is one of the move-out options, which OCPs before V4.3.5 lack.
   const sharedHosts = clusters
     .flatMap(({ hosts }) => hosts)
     .filter((host) => listHostedProxies(host).includes(name));
