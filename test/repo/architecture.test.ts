@@ -149,6 +149,12 @@ describe('layers', () => {
     expect(listUsers('slack')).toEqual([]);
   });
 
+  it('keeps the form independent of the listeners that open it', () => {
+    const imports = listSourceFiles(join(SRC, 'slack/form')).flatMap(listImports);
+
+    expect(imports.filter((specifier) => specifier.includes('/listeners/'))).toEqual([]);
+  });
+
   it('reads the environment only in config', () => {
     const readers = listSourceFiles(SRC)
       .filter((file) => readFileSync(file, 'utf8').includes('process.env'))
