@@ -1,5 +1,6 @@
 /** Samples of follow-ups, command responses and App Home. */
 
+import type { OcpListing } from '../../src/domain/cluster/cluster.ts';
 import { listRemainingResources } from '../../src/domain/inventory/decommission.ts';
 import { buildButton, buildSections } from '../../src/slack/text/blocks.ts';
 import { formatAccessDenied } from '../../src/slack/text/errors.ts';
@@ -189,8 +190,9 @@ const FINISHED = (
     'closed-without-target',
   ] as const
 ).map((name) => listed(name));
-const LISTINGS = [
+const LISTINGS: OcpListing[] = [
   {
+    kind: 'readable',
     ocp: 'hz',
     clusters: [
       ORDERS_CLUSTER,
@@ -200,7 +202,7 @@ const LISTINGS = [
       { ...ORDERS_CLUSTER, name: 'gone', status: 'MOVED_OUT' },
     ],
   },
-  { ocp: 'sh', unreadable: { message: 'OCP sh did not respond.' } },
+  { kind: 'unreadable', ocp: 'sh', failure: { message: 'OCP sh did not respond.' } },
 ];
 
 /** The samples of this area. */

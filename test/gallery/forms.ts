@@ -228,8 +228,12 @@ const FIELD_VARIANTS = {
           {},
           {
             listings: [
-              { ocp: 'sh', clusters: [{ ...remoteStandby, name: 'crm', addresses: ['10.0.0.1'] }] },
-              { ocp: 'bj', unreadable: {} },
+              {
+                kind: 'readable',
+                ocp: 'sh',
+                clusters: [{ ...remoteStandby, name: 'crm', addresses: ['10.0.0.1'] }],
+              },
+              { kind: 'unreadable', ocp: 'bj', failure: {} },
             ],
           },
         ),

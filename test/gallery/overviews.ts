@@ -75,8 +75,8 @@ function renderJob(title: string, parts: readonly JobPart[], unrequested: readon
     ...[...unrequested, buildClusterSpec({ name: 'ocp_meta' })].map((cluster) => toSummary(cluster, 'hz')),
   ];
   const listings: OcpListing[] = [
-    { ocp: 'hz', clusters: inSource },
-    { ocp: 'sh', clusters: requests.flatMap((request) => listClustersIn('sh', request)) },
+    { kind: 'readable', ocp: 'hz', clusters: inSource },
+    { kind: 'readable', ocp: 'sh', clusters: requests.flatMap((request) => listClustersIn('sh', request)) },
   ];
   const progress = countRetirementProgress('hz', stored, listings);
   const proxies = [{ name: 'obproxy_3', serves: unrequested.map(getClusterKey) }];
@@ -149,7 +149,7 @@ export const OVERVIEW_SAMPLES: readonly Sample[] = [
     name: 'status: source unreadable',
     content: renderStatusOverview({
       progress: [{ kind: 'unknown', ocp: 'hz' }],
-      listings: [{ ocp: 'hz', unreadable: { message: OUTAGE } }],
+      listings: [{ kind: 'unreadable', ocp: 'hz', failure: { message: OUTAGE } }],
       requests: DELAYED_REQUESTS,
     }),
   },

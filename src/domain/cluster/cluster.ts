@@ -138,16 +138,17 @@ export function formatHostName(host: NamedHost, hosts: readonly NamedHost[]): st
 export type OcpListing =
   /** `hosts` is read only to classify hosts. */
   | {
+      readonly kind: 'readable';
       readonly ocp: string;
       readonly clusters: readonly ClusterSummary[];
       readonly hosts?: readonly InventoryHost[];
     }
-  /** `unreadable` is the user-facing reason. */
-  | { readonly ocp: string; readonly unreadable: Failure };
+  /** `failure` is the user-facing reason. */
+  | { readonly kind: 'unreadable'; readonly ocp: string; readonly failure: Failure };
 
 /** Lists the clusters of all readable OCPs, except those that have moved out. */
 export function listManagedClusters(listings: readonly OcpListing[]): ClusterSummary[] {
-  const clusters = listings.flatMap((listing) => ('clusters' in listing ? listing.clusters : []));
+  const clusters = listings.flatMap((listing) => (listing.kind === 'readable' ? listing.clusters : []));
   return clusters.filter((cluster) => !isMovedOut(cluster));
 }
 

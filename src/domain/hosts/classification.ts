@@ -67,7 +67,7 @@ export function omitUnreadableThirdOcps(
   listings: readonly OcpListing[],
   target: string | undefined,
 ): OcpListing[] {
-  return listings.filter((listing) => 'clusters' in listing || listing.ocp === target);
+  return listings.filter((listing) => listing.kind === 'readable' || listing.ocp === target);
 }
 
 /** Lists everything that runs on a host besides the cluster that moves out, in the source or in another OCP. */
@@ -90,7 +90,7 @@ function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts)
 }
 
 function listProxiesOnHost(address: string, listing: OcpListing): HostUser[] {
-  if (!('clusters' in listing)) return [];
+  if (listing.kind === 'unreadable') return [];
   return (listing.hosts ?? [])
     .filter((host) => host.address === address)
     .flatMap(listHostedProxies)
@@ -102,7 +102,7 @@ function listProxiesOnHost(address: string, listing: OcpListing): HostUser[] {
  * because older cluster lists name only the root servers.
  */
 function listClustersOnHost(address: string, listing: OcpListing): string[] {
-  if (!('clusters' in listing)) return [];
+  if (listing.kind === 'unreadable') return [];
   const byServer = listManagedClusters([listing])
     .filter(({ addresses }) => addresses.includes(address))
     .map(getClusterKey);
@@ -123,7 +123,7 @@ function listUnreadableOcps({ services }: ClassifiableHost, { cluster, listings 
   for (const listing of listings) {
     if (listing.ocp === cluster.ocp) continue;
     const isInconclusive =
-      'unreadable' in listing || listClustersOnHost(UNREPORTED_ADDRESS, listing).length > 0;
+      listing.kind === 'unreadable' || listClustersOnHost(UNREPORTED_ADDRESS, listing).length > 0;
     if (isInconclusive) ocpNames.push(listing.ocp);
   }
   return ocpNames;

@@ -36,7 +36,7 @@ export function countRetirementProgress(
   requests: readonly MigrationRequest[],
   listings: readonly OcpListing[],
 ): RetirementProgress {
-  const isReadable = listings.some((listing) => listing.ocp === ocpName && 'clusters' in listing);
+  const isReadable = listings.some((listing) => listing.ocp === ocpName && listing.kind === 'readable');
   if (!isReadable) return { kind: 'unknown', ocp: ocpName };
 
   // The total consists of the clusters that are still there and can move, and of those that have departed.

@@ -308,5 +308,6 @@ export function readCurrentTask(
 export function readListing(snapshot: Snapshot, source: ReadSource): OcpListing {
   const result = attempt(() => read(snapshot, { kind: 'clusters', ...source }));
   const { ocp } = source;
-  return 'value' in result ? { ocp, clusters: result.value } : { ocp, unreadable: result.failure };
+  if ('failure' in result) return { kind: 'unreadable', ocp, failure: result.failure };
+  return { kind: 'readable', ocp, clusters: result.value };
 }

@@ -25,7 +25,7 @@ export function isProxyInSource(snapshot: Snapshot, sourceName: string, proxy: P
 
   // That list omits an OBProxy that Moveout's OCP user may not see, so the services of the hosts are searched too.
   return readListingsWithHosts(snapshot, [{ ocp: sourceName }]).some((listing) => {
-    if ('unreadable' in listing) throw new UnknownFactError(listing.unreadable);
+    if (listing.kind === 'unreadable') throw new UnknownFactError(listing.failure);
     return listing.hosts?.flatMap(listHostedProxies).includes(proxy.name);
   });
 }

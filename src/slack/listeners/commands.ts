@@ -139,7 +139,7 @@ async function handleListCommand(slack: ListenerContext, query: string): Promise
   const { listings } = overview;
 
   // A name counts as unmatched only if every OCP has responded, because the cluster may be in one that has not.
-  const isComplete = listings.every((listing) => 'clusters' in listing);
+  const isComplete = listings.every((listing) => listing.kind === 'readable');
   if (query !== '' && isComplete && listMatchingClusters(listings, query).length === 0) {
     return explainNoMatch(slack, query, listings);
   }

@@ -51,7 +51,7 @@ export function formatTargetRejection(source: string, failure: Failure = {}): st
 /** Formats a warning line for each OCP whose clusters could not be listed. */
 export function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
   return listings.flatMap((listing) =>
-    'unreadable' in listing ? [`${SEVERITY_ICONS.warning} ${formatFailure(listing.unreadable)}`] : [],
+    listing.kind === 'unreadable' ? [`${SEVERITY_ICONS.warning} ${formatFailure(listing.failure)}`] : [],
   );
 }
 

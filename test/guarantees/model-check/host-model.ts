@@ -133,8 +133,8 @@ export function observeHost(
   };
   const third: OcpListing =
     model.unreadable === 'third'
-      ? { ocp: 'third', unreadable: { message: 'Timed out.' } }
-      : { ocp: 'third', clusters: [], hosts: listInventory('third') };
+      ? { kind: 'unreadable', ocp: 'third', failure: { message: 'Timed out.' } }
+      : { kind: 'readable', ocp: 'third', clusters: [], hosts: listInventory('third') };
   const facts = {
     cluster: { ...clusterSpec, ocp: 'source' },
     listings: mayHaveLeftSource(migration) ? omitUnreadableThirdOcps([third], 'target') : [third],

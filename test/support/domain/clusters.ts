@@ -42,7 +42,7 @@ export function buildClusterFacts(
   factOverrides: Partial<ClusterFacts> = {},
 ): ClusterFacts {
   const cluster = { ...ORDERS_CLUSTER, ...clusterOverrides };
-  const listings = [{ ocp: 'hz', clusters: [cluster] }];
+  const listings: ClusterFacts['listings'] = [{ kind: 'readable', ocp: 'hz', clusters: [cluster] }];
   return { cluster, listings, hasMoveOutOptions: true, tenantNames: [], unreadBackups: [], ...factOverrides };
 }
 

@@ -62,7 +62,7 @@ export function renderClusterList(overview: Overview, query = ''): MessageConten
   }
 
   // An OCP that could not be read may have clusters, so this is said only if all have responded.
-  if (groups.length === 0 && listings.every((listing) => 'clusters' in listing)) {
+  if (groups.length === 0 && listings.every((listing) => listing.kind === 'readable')) {
     blocks.push(buildSection('No OCP lists any clusters.'));
   }
   return { text: 'Clusters by OCP', blocks };

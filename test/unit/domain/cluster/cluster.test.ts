@@ -17,7 +17,7 @@ describe('the cluster Shop:1001', () => {
 
 describe('the suggestions for a name that matches no cluster', () => {
   const payments = { ...ORDERS_CLUSTER, name: 'Payments' };
-  const listings = [{ ocp: 'hz', clusters: [payments] }];
+  const listings = [{ kind: 'readable', ocp: 'hz', clusters: [payments] }] as const;
 
   it('include a cluster whose name contains the input', () => {
     expect(findSimilarClusters(listings, 'pay')).toEqual([payments]);
@@ -38,6 +38,8 @@ describe('the suggestions for a name that matches no cluster', () => {
   it('omit a cluster that has moved out', () => {
     const movedOut = { ...ORDERS_CLUSTER, name: 'payroll', status: 'MOVED_OUT' };
 
-    expect(findSimilarClusters([{ ocp: 'hz', clusters: [payments, movedOut] }], 'pay')).toEqual([payments]);
+    expect(
+      findSimilarClusters([{ kind: 'readable', ocp: 'hz', clusters: [payments, movedOut] }], 'pay'),
+    ).toEqual([payments]);
   });
 });

@@ -15,7 +15,11 @@ import {
 import { classifyHost, omitUnreadableThirdOcps } from '../../../../src/domain/hosts/classification.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 
-const UNREADABLE_BJ: OcpListing = { ocp: 'bj', unreadable: { message: 'OCP bj returned 503.' } };
+const UNREADABLE_BJ: OcpListing = {
+  kind: 'unreadable',
+  ocp: 'bj',
+  failure: { message: 'OCP bj returned 503.' },
+};
 
 describe('a host, given what the source reports on it', () => {
   const classifyWithService = (service: Service) =>
@@ -65,13 +69,15 @@ describe('a host, given what the other OCPs list', () => {
   };
 
   it('is retained if a cluster in another OCP has a server on it', () => {
-    expect(classifyWithListings({ ocp: 'sh', clusters: [guest], hosts: [] })).toEqual(retainedForGuest);
+    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters: [guest], hosts: [] })).toEqual(
+      retainedForGuest,
+    );
   });
 
   it("is retained if only another OCP's host list shows a cluster on it, even as offline", () => {
-    expect(classifyWithListings({ ocp: 'sh', clusters: [], hosts: [hostWithGuest] })).toEqual(
-      retainedForGuest,
-    );
+    expect(
+      classifyWithListings({ kind: 'readable', ocp: 'sh', clusters: [], hosts: [hostWithGuest] }),
+    ).toEqual(retainedForGuest);
   });
 
   it('is retained if another OCP has an OBProxy on it, whatever that OCP runs elsewhere', () => {
@@ -80,7 +86,7 @@ describe('a host, given what the other OCPs list', () => {
       buildExampleHost(9, [{ type: 'OB_PROXY', name: 'elsewhere' }]),
     ];
 
-    expect(classifyWithListings({ ocp: 'sh', clusters: [], hosts })).toEqual({
+    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters: [], hosts })).toEqual({
       kind: 'retain',
       reason: 'in-use',
       usedBy: [{ type: 'OB_PROXY', name: 'here', ocp: 'sh' }],
@@ -90,7 +96,7 @@ describe('a host, given what the other OCPs list', () => {
   it('is unknown if another OCP runs a cluster on a host without an address, which may be this one', () => {
     const hosts = [{ ...hostWithGuest, address: UNREPORTED_ADDRESS }];
 
-    expect(classifyWithListings({ ocp: 'sh', clusters: [], hosts })).toEqual({
+    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters: [], hosts })).toEqual({
       kind: 'unknown',
       unreadableOcps: ['sh'],
     });
@@ -98,7 +104,7 @@ describe('a host, given what the other OCPs list', () => {
 
   it.each<[string, OcpListing]>([
     ['is unreadable', { ...UNREADABLE_BJ, ocp: 'hz' }],
-    ['shows another cluster on it', { ocp: 'hz', clusters: [guest], hosts: [] }],
+    ['shows another cluster on it', { kind: 'readable', ocp: 'hz', clusters: [guest], hosts: [] }],
   ])(
     "is deleted even if the source's own list %s, because there only the host's services count",
     (_, listing) => {
@@ -109,25 +115,33 @@ describe('a host, given what the other OCPs list', () => {
   it('is deleted if another OCP has only its agent on it', () => {
     const hosts = [buildExampleHost(1, [{ type: 'OCP_AGENT', name: 'agent' }])];
 
-    expect(classifyWithListings({ ocp: 'sh', clusters: [], hosts })).toEqual({ kind: 'delete' });
+    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters: [], hosts })).toEqual({
+      kind: 'delete',
+    });
   });
 
   it('is deleted if the cluster that another OCP lists on it has moved out of that OCP', () => {
     const clusters = [{ ...guest, status: 'MOVED_OUT' }];
 
-    expect(classifyWithListings({ ocp: 'sh', clusters, hosts: [] })).toEqual({ kind: 'delete' });
+    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters, hosts: [] })).toEqual({
+      kind: 'delete',
+    });
   });
 
   it("is deleted if another OCP's cluster runs only on other hosts", () => {
     const clusters = [{ ...guest, addresses: ['10.9.9.9', '10.0.0.9'] }];
 
-    expect(classifyWithListings({ ocp: 'sh', clusters, hosts: [] })).toEqual({ kind: 'delete' });
+    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters, hosts: [] })).toEqual({
+      kind: 'delete',
+    });
   });
 
   it('is deleted if another OCP lists only the migrating cluster itself on it', () => {
     const clusters = [{ ...ORDERS_CLUSTER, addresses: ['10.0.0.1'] }];
 
-    expect(classifyWithListings({ ocp: 'sh', clusters, hosts: [] })).toEqual({ kind: 'delete' });
+    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters, hosts: [] })).toEqual({
+      kind: 'delete',
+    });
   });
 
   it('is unknown while another OCP, which may use it, is unreadable', () => {
@@ -135,16 +149,16 @@ describe('a host, given what the other OCPs list', () => {
   });
 
   it('is retained if one OCP uses it, because an unreadable OCP could not change that', () => {
-    expect(classifyWithListings(UNREADABLE_BJ, { ocp: 'sh', clusters: [guest], hosts: [] })).toEqual(
-      retainedForGuest,
-    );
+    expect(
+      classifyWithListings(UNREADABLE_BJ, { kind: 'readable', ocp: 'sh', clusters: [guest], hosts: [] }),
+    ).toEqual(retainedForGuest);
   });
 });
 
 describe('the listings that count after the move-out', () => {
   it('omit an unreadable OCP unless it is the target, so that no takeover waits for a third OCP', () => {
     const unreadableTarget = { ...UNREADABLE_BJ, ocp: 'sh' };
-    const readableThirdOcp = { ocp: 'gz', clusters: [] };
+    const readableThirdOcp: OcpListing = { kind: 'readable', ocp: 'gz', clusters: [] };
 
     const listings = omitUnreadableThirdOcps([UNREADABLE_BJ, unreadableTarget, readableThirdOcp], 'sh');
 

@@ -26,8 +26,8 @@ function countProgress(
 ): RetirementProgress {
   const requests = builders.map(({ request }) => request);
   return countRetirementProgress('hz', requests, [
-    { ocp: 'hz', clusters: inHz },
-    { ocp: 'sh', clusters: inSh.map((cluster) => ({ ...cluster, ocp: 'sh' })) },
+    { kind: 'readable', ocp: 'hz', clusters: inHz },
+    { kind: 'readable', ocp: 'sh', clusters: inSh.map((cluster) => ({ ...cluster, ocp: 'sh' })) },
   ]);
 }
 
@@ -39,7 +39,7 @@ describe("the progress of an OCP's retirement", () => {
   });
 
   it('is unknown while the OCP cannot be read', () => {
-    const listings = [{ ocp: 'hz', unreadable: { message: 'No response.' } }];
+    const listings = [{ kind: 'unreadable', ocp: 'hz', failure: { message: 'No response.' } }] as const;
 
     expect(countRetirementProgress('hz', [migrated.request], listings)).toEqual({
       kind: 'unknown',

@@ -51,7 +51,7 @@ describe('an OCP whose host list is empty', () => {
     const snapshot = buildOcpSnapshot({ hz: { overrides: { clusters, hosts: [] } } });
 
     expect(readListingsWithHosts(snapshot, [{ ocp: 'hz' }])).toEqual([
-      { ocp: 'hz', unreadable: { cause: { code: 'empty-host-list', ocp: 'hz' } } },
+      { kind: 'unreadable', ocp: 'hz', failure: { cause: { code: 'empty-host-list', ocp: 'hz' } } },
     ]);
   });
 
@@ -59,7 +59,7 @@ describe('an OCP whose host list is empty', () => {
     const snapshot = buildOcpSnapshot({ hz: { overrides: { clusters: [arriving], hosts: [] } } });
 
     expect(readListingsWithHosts(snapshot, [{ ocp: 'hz' }])).toEqual([
-      { ocp: 'hz', clusters: [arriving], hosts: [] },
+      { kind: 'readable', ocp: 'hz', clusters: [arriving], hosts: [] },
     ]);
   });
 });

@@ -75,8 +75,8 @@ describe('hosts whose use is unknown', () => {
   const oneWithoutServices = [buildExampleHost(1), buildExampleHost(2, [UNREPORTED_SERVICES])];
   // A blocker quotes the message of this failed read, but does not take on its kind.
   const shIsUnreadable: OcpListing[] = [
-    { ocp: 'hz', clusters: [] },
-    { ocp: 'sh', unreadable: { message: 'Wrong login.', kind: 'login-rejected' } },
+    { kind: 'readable', ocp: 'hz', clusters: [] },
+    { kind: 'unreadable', ocp: 'sh', failure: { message: 'Wrong login.', kind: 'login-rejected' } },
   ];
 
   it('blocks a cluster for which the source reports no hosts at all', () => {
@@ -118,7 +118,9 @@ describe('hosts whose use is unknown', () => {
     it('blocks while a third OCP has a server without an address, which may be on any of the hosts', () => {
       const other = { ...ORDERS_CLUSTER, ocp: 'sh', name: 'other', addresses: [UNREPORTED_ADDRESS] };
 
-      const findings = listFindings('with the target bj', { listings: [{ ocp: 'sh', clusters: [other] }] });
+      const findings = listFindings('with the target bj', {
+        listings: [{ kind: 'readable', ocp: 'sh', clusters: [other] }],
+      });
 
       const cause = { code: 'services-unreported', cluster: 'orders:1002', ocp: 'sh' };
       expect(findings).toEqual([{ level: 'blocker', failure: { cause }, isUnread: true }]);

@@ -23,7 +23,7 @@ const ORDERS_IN_HZ = { cluster: 'orders:1002', ocp: 'hz' };
 
 /** Builds the cluster list of an OCP that has only this cluster. */
 function buildListing(cluster: Cluster): OcpListing {
-  return { ocp: cluster.ocp, clusters: [cluster] };
+  return { kind: 'readable', ocp: cluster.ocp, clusters: [cluster] };
 }
 
 describe("the cluster's status", () => {
@@ -170,8 +170,8 @@ describe('a primary, whose standbys must move out first', () => {
 
   it('is blocked while an OCP is unreadable, because that OCP may manage any of its standbys', () => {
     const listings: OcpListing[] = [
-      { ocp: 'hz', clusters: [] },
-      { ocp: 'sh', unreadable: { message: 'Wrong login.', kind: 'login-rejected' } },
+      { kind: 'readable', ocp: 'hz', clusters: [] },
+      { kind: 'unreadable', ocp: 'sh', failure: { message: 'Wrong login.', kind: 'login-rejected' } },
     ];
 
     const findings = listFindings({ standbys, listings });

@@ -105,7 +105,7 @@ describe('the OBProxies that a request records', () => {
   it('notes that an OBProxy also serves ocp_meta, whose name suggests a metadata cluster', () => {
     const clusters = [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 }];
     const proxies = [{ ...LISTED_PROXY, serves: [ORDERS, 'ocp_meta:1'] }];
-    const facts = buildClusterFacts({}, { proxies, listings: [{ ocp: 'hz', clusters }] });
+    const facts = buildClusterFacts({}, { proxies, listings: [{ kind: 'readable', ocp: 'hz', clusters }] });
 
     expect(planProxies([facts], 'sh')).toMatchObject([{ metadataClusters: ['ocp_meta:1'] }]);
   });
