@@ -91,7 +91,7 @@ export function classifyPresence(
       ? classifyUnlisted(snapshot, source, cluster, expectation)
       : classifyListed(snapshot, source, entry, expectation);
   });
-  if ('value' in result) return result.value;
+  if (result.kind === 'known') return result.value;
 
   // The cluster list may be readable although a later read was not. An entry in it that is not clearly another
   // cluster's is kept, as a sign that this OCP may have the cluster.
@@ -308,6 +308,6 @@ export function readCurrentTask(
 export function readListing(snapshot: Snapshot, source: ReadSource): OcpListing {
   const result = attempt(() => read(snapshot, { kind: 'clusters', ...source }));
   const { ocp } = source;
-  if ('failure' in result) return { kind: 'unreadable', ocp, failure: result.failure };
+  if (result.kind === 'failed') return { kind: 'unreadable', ocp, failure: result.failure };
   return { kind: 'readable', ocp, clusters: result.value };
 }

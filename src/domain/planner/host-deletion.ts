@@ -45,8 +45,8 @@ export function observeHosts(
 
   // If the source's host list is unknown, the approved hosts count as remaining, with an unknown status.
   const result = attempt(() => readInventory(context, observation));
-  const inventory = 'value' in result ? result.value : undefined;
-  const failure = 'failure' in result ? { ...result.failure, ocp: request.spec.source } : undefined;
+  const inventory = result.kind === 'known' ? result.value : undefined;
+  const failure = result.kind === 'failed' ? { ...result.failure, ocp: request.spec.source } : undefined;
   const remaining = readRemainingHosts(context, clusterSpecs, inventory);
 
   // Time the wait for the hosts that block, which are those that are neither offline nor retained. The number of

@@ -28,7 +28,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
 
   // While Moveout follows a task, that task says more than the cluster lists.
   const result = attempt(() => readOperationTask(context, operation));
-  if ('value' in result) return observeTask(context, operation, result.value);
+  if (result.kind === 'known') return observeTask(context, operation, result.value);
 
   // The task cannot be read. A user's action makes do with the lists, but the planner waits for the task.
   if (context.isForAction) return observeListsWithTask(context, operation, undefined);

@@ -37,7 +37,7 @@ export function describeFailedTask(
   // source's.
   const clusterId = task.clusterId ?? history.ids[key]?.[role] ?? getClusterSpec(migration, key).id;
   const clusterRead = attempt(() => read(snapshot, { kind: 'cluster', ocp: ocpName, id: clusterId }));
-  const cluster = 'value' in clusterRead ? clusterRead.value : undefined;
+  const cluster = clusterRead.kind === 'known' ? clusterRead.value : undefined;
   const hosts = cluster?.hosts ?? [];
   const offlineHostNames = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
 
@@ -53,7 +53,7 @@ export function describeFailedTask(
 
   // A move-out can fail after it has removed the cluster, and users must then be told that it is unmanaged. Both the
   // lists and a successful read of its details must show that the cluster is gone.
-  const hasNoDetails = 'value' in clusterRead && cluster === undefined;
+  const hasNoDetails = clusterRead.kind === 'known' && cluster === undefined;
   const isGone = kind === 'move-out' && hasNoDetails && locations[key] === 'none';
 
   // The log of the first failed subtask gives the reason for the stall.
@@ -164,7 +164,7 @@ function chooseRecoveryCall(task: Task, { pendingAction, skip = [], intent }: Ta
 function findReturnBlocker(context: PlannerContext, { cluster }: Operation): Failure | undefined {
   const clusterSpec = getClusterSpec(context.migration, cluster);
   const result = attempt(() => readPrecheck(context, 'source', clusterSpec, { kind: 'before-abort' }));
-  if ('failure' in result) return result.failure;
+  if (result.kind === 'failed') return result.failure;
 
   const precheck = result.value;
   return precheck.kind === 'failed' ? precheck.failure : undefined;

@@ -74,15 +74,16 @@ export function answerQuery(
   { hz, sh, bj, savedStrategies, otherRequests = [] }: ReadableState,
   query: Query,
 ): ReadResult<unknown> {
-  if (query.kind === 'saved-strategies') return { value: savedStrategies };
-  if (query.kind === 'active-requests') return { value: [buildRequest().request, ...otherRequests] };
+  if (query.kind === 'saved-strategies') return { kind: 'known', value: savedStrategies };
+  if (query.kind === 'active-requests')
+    return { kind: 'known', value: [buildRequest().request, ...otherRequests] };
   const state = { hz, sh, bj }[query.ocp] ?? {};
-  if (state.failing?.includes(query.kind)) return { failure: EXAMPLE_FAILURE };
+  if (state.failing?.includes(query.kind)) return { kind: 'failed', failure: EXAMPLE_FAILURE };
   const objection =
     query.kind === 'precheck' &&
     query.clusterSpec.name === 'payments' &&
     state.objections?.[query.stage.kind];
-  if (objection) return { value: { kind: 'failed', failure: objection } };
+  if (objection) return { kind: 'known', value: { kind: 'failed', failure: objection } };
   const unrelated = state.isEmpty ? [] : [{ ...ORDERS_CLUSTER, id: 90 }];
   const clusters = [...unrelated, ...(state.clusters ?? [])].map((cluster) => ({
     ...cluster,
@@ -104,5 +105,5 @@ export function answerQuery(
     precheck: { kind: 'passed', params: TAKEOVER_PARAMS },
     ...state.overrides,
   };
-  return { value: values[query.kind] };
+  return { kind: 'known', value: values[query.kind] };
 }

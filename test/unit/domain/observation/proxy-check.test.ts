@@ -55,7 +55,7 @@ function runProxyCheck({ hz, sh = LISTS_NOTHING, lastCheck }: ProxySituation): P
       const value = lists[kind] ?? [];
       reads.set(
         getQueryKey({ kind, ocp }),
-        value === 'unreadable' ? { failure: EXAMPLE_FAILURE } : { value },
+        value === 'unreadable' ? { kind: 'failed', failure: EXAMPLE_FAILURE } : { kind: 'known', value },
       );
     }
   }

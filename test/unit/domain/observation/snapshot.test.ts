@@ -4,6 +4,7 @@ import {
   getPrechecks,
   getQueryKey,
   type Query,
+  type ReadResult,
   read,
   readEach,
 } from '../../../../src/domain/observation/snapshot.ts';
@@ -32,13 +33,13 @@ describe('a snapshot', () => {
       clusterSpec: buildClusterSpec(),
       stage: { kind: 'before-takeover' },
     };
-    const reads = new Map([
-      [getQueryKey({ kind: 'clusters', ocp: 'sh' }), { value: 'the clusters' }],
-      [getQueryKey(precheck), { value: 'the precheck' }],
+    const reads = new Map<string, ReadResult<string>>([
+      [getQueryKey({ kind: 'clusters', ocp: 'sh' }), { kind: 'known', value: 'the clusters' }],
+      [getQueryKey(precheck), { kind: 'known', value: 'the precheck' }],
     ]);
 
     const prechecks = getPrechecks({ scope: {}, startedAt: 0, reads });
 
-    expect(prechecks).toEqual(new Map([[getQueryKey(precheck), { value: 'the precheck' }]]));
+    expect(prechecks).toEqual(new Map([[getQueryKey(precheck), { kind: 'known', value: 'the precheck' }]]));
   });
 });
