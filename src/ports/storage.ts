@@ -56,7 +56,7 @@ export type OpenResult =
   | { readonly kind: 'busy'; readonly lockHolder: MigrationRequest };
 
 /** Whether events were appended or refused because of a concurrent change, and the request as it is stored now. */
-export interface AppendResult {
+interface AppendResult {
   readonly kind: 'appended' | 'conflict';
   readonly stored: StoredRequest;
 }

@@ -88,8 +88,9 @@ export function decideAction(
   // The user must have decided about the situation as it is now.
   const activeIndex = findActiveMigrationIndex(request);
   const activeObservation = activeIndex === undefined ? undefined : observations.get(activeIndex);
-  if (hasChangedSinceShown(request, action, activeObservation))
+  if (hasChangedSinceShown(request, action, activeObservation)) {
     return { kind: 'denied', denial: 'stale-card' };
+  }
 
   // An unexpected observation may come from a stale cluster list, so no action builds on it until it has lasted.
   if ([...observations.values()].some(({ isUnconfirmed }) => isUnconfirmed)) {
@@ -105,8 +106,9 @@ export function decideAction(
   // Only those of the selected follow-ups that are still open can be closed.
   const openFollowUps = listFollowUps(request);
   const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(openFollowUps, followUp));
-  if (kind === 'close-follow-ups' && followUps.length === 0)
+  if (kind === 'close-follow-ups' && followUps.length === 0) {
     return { kind: 'denied', denial: 'action-unavailable' };
+  }
 
   // A rejection needs a reason, and so does closing a follow-up against what Moveout observes.
   const reason = action.reason?.trim() ?? '';

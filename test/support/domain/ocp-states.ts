@@ -75,8 +75,9 @@ export function answerQuery(
   query: Query,
 ): ReadResult<unknown> {
   if (query.kind === 'saved-strategies') return { kind: 'known', value: savedStrategies };
-  if (query.kind === 'active-requests')
+  if (query.kind === 'active-requests') {
     return { kind: 'known', value: [buildRequest().request, ...otherRequests] };
+  }
   const state = { hz, sh, bj }[query.ocp] ?? {};
   if (state.failing?.includes(query.kind)) return { kind: 'failed', failure: EXAMPLE_FAILURE };
   const objection =
