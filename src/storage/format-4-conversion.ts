@@ -173,7 +173,8 @@ function convertSpec(spec: OldSpec): unknown {
     }),
   );
 
-  // 4.0.0 recorded no OBProxy's servers, so its takeover remains for a user to confirm.
+  // 4.0.0 recorded no OBProxy's servers, so its takeover remains for a user to confirm. A cluster whose links the
+  // source did not report adds no OBProxy here.
   const linkedProxies = spec.migrations.flat().flatMap((cluster) => listLinkedProxies([cluster]) ?? []);
   if (linkedProxies.length > 0 || spec.connectionMode === 'proxy') {
     return { ...spec, migrations, hasUnwatchedProxy: true };

@@ -148,7 +148,9 @@ export function assessDecommission(
   // A request that is open or has a follow-up still needs the OCP. A stored record that cannot be read may be one.
   if (hasSkippedRecords || unsettledRequests.length > 0) return 'no';
 
-  // A single cluster may be the OCP's metadata cluster, which has to stay. Everything else must go first.
+  // A single cluster may be the OCP's metadata cluster, which has to stay. Everything else must go first. Arbitration
+  // services that could not be read (`isArbitrationUnknown`) do not change the verdict, because the permission to read
+  // them is optional. The report then tells the user to check for them in the console.
   const hasOtherResources = proxies.length > 0 || arbitration.length > 0 || hidden.length > 0;
   if (hasOtherResources || clusters.length > 1) return 'no';
 

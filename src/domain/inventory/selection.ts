@@ -53,7 +53,8 @@ export function groupWithStandbys(
     return listed.filter((cluster) => keys.includes(getClusterKey(cluster)) && cluster.type !== 'PRIMARY');
   };
 
-  // A chosen standby gets no migration of its own if it already moves with its primary.
+  // A chosen standby gets no migration of its own if it already moves with its primary. `includes` finds it because
+  // callers take `chosen` and `listed` from the same list, so both have the same objects.
   const includedStandbys = chosen.flatMap(listStandbys);
   return chosen
     .filter((cluster) => !includedStandbys.includes(cluster))

@@ -206,14 +206,17 @@ export function explainStaleRecord(
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
 
-  // A move-out or an unfinished takeover can leave a record behind. With any other status, OCP manages the cluster.
+  // A move-out or an unfinished takeover can leave a record behind. With any other status, OCP manages the cluster. A
+  // key is a name and an OceanBase ID, but OCP may not report that ID, as after a move-out. `mayHaveKey` then goes by
+  // the name alone. That is enough here, because the precheck has failed either way, and only its explanation changes.
   const key = getClusterKey(clusterSpec);
   const record = entries.find(
     (entry) => mayHaveKey(entry, key) && (isMovedOut(entry) || entry.status === 'TAKINGOVER'),
   );
   if (record === undefined) return failure;
 
-  // OBProxies may still get the cluster's address from a Moved Out record, so the cause names them.
+  // OBProxies may still get the cluster's address from a Moved Out record, so the cause names them. It names none if
+  // the source did not report them when the request was made, which makes the list `undefined`.
   const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
   const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
 

@@ -70,7 +70,8 @@ export function observeHosts(
 }
 
 /**
- * Lists the approved hosts that the source still has, each with whether it may be deleted.
+ * Lists the remaining hosts: those that were approved for deletion, may still be in the source, and are not recorded as
+ * retained. Each comes with whether it may be deleted.
  *
  * @param inventory The source's hosts; `undefined` if they are unknown.
  */

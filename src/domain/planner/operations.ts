@@ -53,8 +53,10 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
     if (preparationPlan !== undefined) return preparationPlan;
   }
 
-  // A host that has begun to run something else since the approval is recorded as retained before anything is sent. The
-  // lists of the other OCPs show that too, but a third OCP that is down does not hold up the move-out.
+  // The remaining hosts are those that were approved for deletion, are still in the source, and are not recorded as
+  // retained yet. One that has begun to run something else since the approval is recorded as retained before anything
+  // is sent. The lists of the other OCPs show such a use too, but a third OCP that is down does not hold up the
+  // move-out.
   const clusterSpec = getClusterSpec(migration, operation.cluster);
   const facts = readCurrentFacts(context, clusterSpec);
   const { cluster } = facts;

@@ -44,9 +44,10 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
     return store({ type: 'started', clusters: orderStandbysFirst(migration, checkedClusters) });
   }
 
-  // A host that was approved for deletion is retained if it runs something else, or if its use is unknown because an
-  // OCP is unreachable. The latter happens only without a target: with one, the preflight checks have waited for that
-  // OCP.
+  // The remaining hosts are those that were approved for deletion, are still in the source, and are not recorded as
+  // retained yet. Such a host is retained, which means not deleted, if it runs something else, or if its use is unknown
+  // because an OCP is unreachable. The latter happens only without a target: with one, the preflight checks have waited
+  // for that OCP. Once a retention is stored, the next call no longer lists its hosts.
   const hosts = checkedClusters.flatMap(({ clusterSpec, facts }) =>
     listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
   );

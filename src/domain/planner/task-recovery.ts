@@ -129,7 +129,9 @@ export function planTaskRecovery(context: PlannerContext): Plan {
     return store(sentEvent, { type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task });
   }
 
-  // Of the subtasks that the operator chose to skip, only those that are still failed are skipped.
+  // OCP skips only a failed subtask, and someone may have retried or skipped one in the console since the operator
+  // chose. So only the chosen ones that are still failed are skipped. If that leaves none, the choice is used up
+  // without a call, and a task that stays failed stalls the migration again after the grace period.
   const failedIds = listFailedSubtasks(task).map(({ id }) => id);
   const subtaskIds = skip?.filter((id) => failedIds.includes(id)) ?? [];
   const ocpName = getResponsibleOcp(context);
@@ -149,14 +151,18 @@ function readListedTask(context: PlannerContext, { intent, id }: TaskOperation):
   return tasks.find((task) => task.id === id);
 }
 
-/** Translates the operator's choice, which is to retry or to roll back, into the call that OCP allows for this task. */
+/** Translates the operator's choice, which is to retry or to roll back, into the call to send for this task. */
 function chooseRecoveryCall(task: Task, { pendingAction, skip = [], intent }: TaskOperation): RecoveryCall {
+  // Skip Failed Step is stored as a retry with subtasks to skip.
   if (pendingAction === 'retry') return skip.length === 0 ? 'retry' : 'skip';
 
   // A rollback that has failed can only be retried.
   if (task.isRollback) return 'retry';
 
-  // A takeover whose rollback OCP prohibits is aborted instead. A move-out is never aborted.
+  // An abort abandons a task without undoing anything. It replaces a takeover's prohibited rollback, and leaves a stale
+  // record in that OCP. For a move-out it is no replacement, because it would not bring the cluster back. Operators are
+  // therefore not offered a rollback if the stall shows that OCP prohibits it (`isMoveOutIrreversible`). If the
+  // prohibition shows only now, the rollback is sent all the same, and OCP rejects it.
   return task.prohibitRollback && intent.kind === 'takeover' ? 'abort' : 'roll-back';
 }
 

@@ -211,7 +211,8 @@ function listProblems(
 
   return sortBy(
     problems,
-    // A problem that endangers a cluster comes before all others, even critical ones.
+    // A problem endangers a cluster if it has or may have left the cluster unmanaged, or managed twice. Such a problem
+    // comes before all others, even critical ones.
     (problem) => (isEndangering(problem, { clusters }) ? 0 : 1),
     (problem) => SEVERITY_RANK[getProblemSeverity(problem, { clusters })],
     // At the same severity, a stall comes first, because it delays the whole request.

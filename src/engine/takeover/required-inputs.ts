@@ -43,6 +43,7 @@ async function fetchTakeoverRequirements(
   const proxiedKeys = [...proxied, ...requests.flatMap(listProxiedClusters)];
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
   const [proxiedPrimaries, unlinkedPrimaries] = partition(primaries, (cluster) => {
+    // If the source did not report the links, only `proxiedKeys` can show that the cluster is proxied.
     const linkedProxies = listLinkedProxies([cluster]) ?? [];
     return proxiedKeys.includes(getClusterKey(cluster)) || linkedProxies.length > 0;
   });
