@@ -16,13 +16,14 @@ describe('the minified build', () => {
   it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async (context) => {
     skipWithout(context, 'signals');
 
-    // Only an observation's reports have `presence`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
-    const script = `const { reduce } = Array.prototype;
-    Array.prototype.reduce = function (...args) {
+    // Every observation filters its reports, and only they have `presence`, so nothing but the reconciler breaks.
+    // SIGUSR2 ends the bug.
+    const script = `const { filter } = Array.prototype;
+    Array.prototype.filter = function (...args) {
       if ('presence' in Object(this[0])) throw new TypeError('injected bug');
-      return reduce.apply(this, args);
+      return filter.apply(this, args);
     };
-    process.on('SIGUSR2', () => (Array.prototype.reduce = reduce));`;
+    process.on('SIGUSR2', () => (Array.prototype.filter = filter));`;
     const port = await findFreePort();
     const child = await startCommand('start', {
       ...preload(script),
