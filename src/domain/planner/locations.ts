@@ -1,5 +1,6 @@
 /** Combines the reports of all OCPs into the locations of a migration's clusters. */
 
+import { differenceWith, isEqual } from 'es-toolkit';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { ClusterLocation, ClusterLocations, MigrationEvent, Sighting } from '../events/events.ts';
@@ -135,7 +136,7 @@ function resolveLocations(
 
 interface TrackedSightings {
   readonly sightings: readonly Sighting[];
-  /** The event that stores the sightings; empty if they are stored already. */
+  /** The events that store the sightings and what follows from them; empty if they are stored already. */
   readonly events: readonly MigrationEvent[];
   /** The reports of the OCPs that were seen with a cluster, and have not been seen without it since. */
   readonly contested: readonly PresenceReport[];
@@ -143,18 +144,42 @@ interface TrackedSightings {
 
 /** Updates the sightings, which say which OCPs must be seen without a cluster before its takeover. */
 export function trackSightings(
-  { migration, memory }: PlannerContext,
+  context: PlannerContext,
   reports: readonly PresenceReport[],
 ): TrackedSightings {
+  const { migration, memory } = context;
+
   // The memory takes precedence over the events, because it may have a sighting that could not be stored yet.
   const storedSightings = migration.sightings ?? [];
   let sightings = memory.sightings ?? storedSightings;
   for (const report of reports) sightings = updateSightings(migration, sightings, report);
 
-  const isStored = JSON.stringify(sightings) === JSON.stringify(storedSightings);
-  return {
-    sightings,
-    events: isStored ? [] : [{ type: 'sightings-changed', sightings }],
-    contested: reports.filter((report) => isSightingUnresolved(migration, sightings, report)),
-  };
+  const events: MigrationEvent[] = [];
+  if (!isEqual(sightings, storedSightings)) events.push({ type: 'sightings-changed', sightings });
+
+  const clustersToRecheck = listClustersToRecheck(context, sightings);
+  if (clustersToRecheck.length > 0) events.push({ type: 'hosts-reappeared', clusters: clustersToRecheck });
+
+  const contested = reports.filter((report) => isSightingUnresolved(migration, sightings, report));
+  return { sightings, events, contested };
+}
+
+/**
+ * Lists the clusters whose hosts were seen gone, but must be seen gone again because the source has had the cluster back.
+ * A takeover adds the hosts to the source again, and a move-out in the console may leave them there.
+ *
+ * A cluster is listed when a read ends its sighting in the source. Until then, the sighting holds the takeover up anyway.
+ * An operator who continues without the source drops the sighting instead, and need not wait for its host list either.
+ *
+ * @param sightings The sightings after the latest reads.
+ */
+function listClustersToRecheck(
+  { request, migration }: PlannerContext,
+  sightings: readonly Sighting[],
+): string[] {
+  const endedSightings = differenceWith(migration.sightings ?? [], sightings, isEqual);
+  return endedSightings
+    .filter(({ ocp }) => ocp === request.spec.source)
+    .map(({ cluster }) => cluster)
+    .filter((key) => migration.hostDeletion.cleared[key] === 'confirmed');
 }

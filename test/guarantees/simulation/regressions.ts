@@ -57,4 +57,18 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['payments'], isProxied: true, hostsProxy: true }] },
     steps: [{ on: 'proxies-left', do: 'storage', mode: 'full', seconds: 400 }],
   },
+
+  // The hosts are seen gone. While the takeover waits for sh, someone takes the cluster back in hz's console, which adds
+  // them again, and later moves it out without them. Then hz lists no hosts by mistake. Moveout must not rely on what it
+  // saw before the cluster was back (`deletesHostsBeforeTakeover`).
+  'checks the hosts again after the cluster was back in the source': {
+    setup: { requests: [{ migrations: ['coupons'] }], isPermissive: true },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
+      { on: 'moved-out', after: 12, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 130, do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'hosts', seconds: 600 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

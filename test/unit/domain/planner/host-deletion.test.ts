@@ -30,7 +30,7 @@ import {
 } from '../../../support/domain/clusters.ts';
 import { EMPTY_OCP, EXAMPLE_FAILURE, managing, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { MOVE_OUT_EVENTS, REPLICA } from '../../../support/domain/requests.ts';
+import { MOVE_OUT_EVENTS, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
 import { type PlannerSituation, runPlanner, testPlans } from './harness.ts';
 import {
   AFTER_MOVE_OUT,
@@ -112,6 +112,25 @@ describe('after a move-out, the planner', () => {
       title: "waits again only for the standby if it is the standby's host that is back",
       given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA_CLUSTER.hosts } },
       plans: [{ type: 'hosts-reappeared', clusters: [REPLICA] }],
+    },
+    {
+      title: 'must see the host gone again once the source has had the cluster back, and no longer lists it',
+      given: withEvents(READY_TO_TAKE_OVER, {
+        type: 'sightings-changed',
+        sightings: [{ ocp: 'hz', cluster: PAYMENTS }],
+      }),
+      plans: [
+        { type: 'sightings-changed', sightings: [] },
+        { type: 'hosts-reappeared', clusters: [PAYMENTS] },
+      ],
+    },
+    {
+      title: 'still relies on having seen the host gone if only a third OCP has had the cluster since',
+      given: withEvents(READY_TO_TAKE_OVER, {
+        type: 'sightings-changed',
+        sightings: [{ ocp: 'bj', cluster: PAYMENTS }],
+      }),
+      plans: [{ type: 'sightings-changed', sightings: [] }],
     },
   ]);
 
