@@ -77,8 +77,8 @@ export function needsDeletionRequest(
   // A host that is retained, or that may be in use, is never deleted.
   if (host.disposition.kind !== 'delete') return false;
 
-  // Every host gets a first request. One that was made while the host was offline counts only as long as it stays
-  // offline, so a host that comes back gets a new one at once.
+  // Every host gets a first request, even an offline one. The source may fail to delete an offline host, so such a
+  // request counts only while the host stays offline. A host that comes back gets a new request at once.
   const earlierRequests = requests.filter(
     ({ name, isOffline }) => name === host.name && (!isOffline || host.status === 'offline'),
   );

@@ -50,7 +50,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
 
     // A move-out or takeover normally takes these four steps.
     case 'operation-intended':
-      // A move-out deletes the backup strategies, so any that were recreated earlier must be recreated again.
+      // A move-out deletes the backup strategies, so any that were recreated earlier must be recreated again. The same
+      // reset is harmless for a takeover, because strategies are recreated only after the last one.
       return {
         ...omit(unstalled, ['areBackupsRecreated']),
         operation: { kind: 'sent', intent: event.intent },
@@ -77,8 +78,10 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       }
       return { ...unstalled, operation: NO_OPERATION };
     case 'operation-rejected':
+      // OCP has refused the move-out or takeover, so there is no task to follow, and the migration stalls.
       return { ...unstalled, operation: NO_OPERATION, stallReason: 'rejected' };
     case 'operation-rolled-back':
+      // The operation was undone or aborted, or another OCP has taken the cluster over instead.
       return foldRolledBackOperation(unstalled, event.location);
 
     // Stalls, and the recovery from them.
@@ -86,7 +89,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       return foldStall(migration, event);
     case 'stall-cleared':
       // An operator's choice for a failed task stays pending until it is sent. If the stall ends by itself first, a
-      // retry is withdrawn, because a later failure needs a new decision. A rollback is still wanted.
+      // pending retry is withdrawn: it answered that failure, and a later one needs a new decision. A pending rollback
+      // stays, because the operator wants the task undone whether or not it fails again.
       return { ...unstalled, operation: dropPendingAction(operation, 'retry') };
     case 'recovery-chosen':
       return foldRecoveryDecision(migration, event);
@@ -184,7 +188,8 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
   // With all clusters in the source, the migration becomes a rollback, so that the move-out is not repeated.
   if (isEveryClusterIn('source', knownLocations)) return { ...closed, destination: 'source' };
 
-  // If an operator has chosen another destination, the operation was meant to be undone.
+  // An operation that leads away from the destination was meant to be undone, so no stall is needed. An example is the
+  // target's takeover after an operator has chosen Roll Back.
   if (!leadsToDestination(destination, operation.intent)) return closed;
 
   // The migration still needed the operation, so an operator must decide how it goes on. If another OCP has taken the
@@ -213,8 +218,8 @@ function foldRecoveryDecision(migration: MigrationState, event: RecoveryChosenEv
   };
 
   // `isOcpAbandoned` means that the operator goes on without the unreachable OCP of the open operation. The operation
-  // is then closed, unless the cluster is to end up in that very OCP. If OCP hz dies during the move-out of
-  // `payments`, for example, the cluster counts as unmanaged, so that OCP sh can take it over.
+  // is then closed. If OCP hz dies during the move-out of `payments`, for example, the cluster counts as unmanaged, so
+  // that OCP sh can take it over. The destination cannot be abandoned, because the cluster is to end up in that OCP.
   if (operation.kind !== 'none' && isOcpAbandoned && operation.intent.ocp !== destination) {
     return {
       ...next,
@@ -253,8 +258,9 @@ function getOperationAfterDecision(
 ): OperationState {
   const { operation, stallReason } = migration;
 
-  // Without an open operation, only the mark of an earlier resend (see below) can be left. It is dropped with a new
-  // destination, because the next operation is then a different one.
+  // Without an open operation, `operation` may still have the mark `isResend` from an earlier decision, which says that
+  // a move-out is to be sent again. A new destination drops the mark, because the next operation is then a different
+  // one.
   const isSameDestination = destination === migration.destination;
   if (operation.kind === 'none') return isSameDestination ? operation : NO_OPERATION;
 
@@ -265,8 +271,9 @@ function getOperationAfterDecision(
     if (!isTaskWanted) return setPendingAction(operation, 'roll-back', skip);
     if (stallReason === 'task-failed') return setPendingAction(operation, 'retry', skip);
 
-    // Only a task that was seen to fail is retried. If its OCP was unreachable, Moveout keeps observing, and withdraws
-    // a rollback that it could not send.
+    // The task is wanted and was not seen to fail, for example because its OCP was unreachable, so Moveout keeps
+    // observing it. If an earlier decision was to roll it back, and that has not been sent yet, this decision withdraws
+    // it.
     return dropPendingAction(operation, 'roll-back');
   }
 

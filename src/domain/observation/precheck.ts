@@ -76,7 +76,7 @@ const DEFAULT_SSH_PORT = 22;
 /**
  * Builds the settings for the hosts that an OCP must add during a takeover.
  *
- * OCP accepts only one SSH credential, host type and SSH port for all of them ("Take over a cluster").
+ * OCP accepts only one SSH credential, host type and SSH port for all of them (OCP's manual, "Take over a cluster").
  */
 export function resolveNewHostParams(
   ocpName: string,
@@ -87,7 +87,8 @@ export function resolveNewHostParams(
   if (unknownHosts.length === 0) return { kind: 'resolved', params: undefined };
 
   // A user chooses the credential and the host type. A missing credential has the kind of a wrong one, so that an
-  // operator is asked for it.
+  // operator is asked for it. A missing host type has no such kind: a dialog always yields a type if the OCP offers
+  // any, so the advice is to create one in the OCP.
   const { credentialId, hostTypeId } = secrets.hosts?.[ocpName] ?? {};
   const subject = { ocp: ocpName, hosts: unknownHosts };
   if (credentialId === undefined) {
@@ -100,8 +101,8 @@ export function resolveNewHostParams(
     return { kind: 'failed', failure: { cause: { code: 'host-type-missing', ...subject } } };
   }
 
-  // The port is the one that the source reported. The request has none for a host that was added since, so the default
-  // applies if all unknown hosts are such.
+  // The spec has each host's SSH port as the source reported it. A host that has joined the cluster since the request
+  // is not in the spec. If all unknown hosts have joined since, no port is known, and the default applies.
   const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
   const sshPorts = uniq(newHosts.map((host) => host.sshPort));
   if (sshPorts.length > 1) {
@@ -215,8 +216,9 @@ export function explainStaleRecord(
   );
   if (record === undefined) return failure;
 
-  // OBProxies may still get the cluster's address from a Moved Out record, so the cause names them. It names none if
-  // the source did not report them when the request was made, which makes the list `undefined`.
+  // OBProxies may still get the cluster's address from a Moved Out record. The cause names them, so that the message
+  // can warn against deleting the record. `listLinkedProxies` is `undefined` if the source did not report the OBProxies
+  // when the request was made.
   const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
   const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
 

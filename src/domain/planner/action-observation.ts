@@ -17,15 +17,19 @@ export function observeForAction(
   kind: ActionKind,
 ): { readonly current: CurrentLocations; readonly memory: MigrationMemory } {
   const { request, migration } = context;
+
+  // A user is waiting, so `isForAction` limits the wait for each OCP. `inconclusiveOcps` gave no clear answer.
+  // `isUnconfirmed` means that a surprise is still being debounced, or that someone is running a task in a console.
   const { observation, memory } = observeMigration({ ...context, isForAction: true });
   const { locations, reports, inconclusiveOcps = [], isUnconfirmed = false } = observation;
 
   // Standbys move out first, and the clusters may have switched roles since the approval.
   const clusters = sortBy(migration.clusters, (key) => (isStandby(migration, reports, key) ? 0 : 1));
 
-  // If the action could leave a cluster with two managers, the user is told which OCPs cannot rule that out. The
-  // competing OCP is the one that may still have the cluster, such as the target in a rollback, and the other one is to
-  // receive it. That one is not listed, because no one can continue without it.
+  // An action that leads to a takeover could leave a cluster with two managers. In a rollback, for example, OCP hz
+  // receives `payments`, while the competing OCP sh may still have it. The user is then told which OCPs cannot rule
+  // that out. The receiving OCP is not listed, because no one can continue without it. If no OCP competes, the action
+  // has no such risk.
   const competingRole = findCompetingOcp(migration, kind);
   let unreachableOcps: string[] = [];
   if (competingRole !== undefined) {

@@ -38,7 +38,10 @@ export function* listOffPeakRanges(calendar: Calendar, within: TimeRange): Gener
   yield* excludeFreezes(period, calendar.freeze);
 }
 
-/** Yields the configured windows day by day, without merging them. */
+/**
+ * Yields the configured windows day by day, cut to `within`, without merging them. A window that lies outside `within`
+ * comes out empty, with `to` at or before `from`, and {@link listOffPeakRanges} drops it.
+ */
 function* listDailyWindows({ timezone, offPeak = [] }: Calendar, within: TimeRange): Generator<TimeRange> {
   const today = DateTime.fromJSDate(within.from, { zone: timezone }).startOf('day');
   // A window that started yesterday may still be open.
@@ -46,8 +49,8 @@ function* listDailyWindows({ timezone, offPeak = [] }: Calendar, within: TimeRan
     // Luxon counts Sunday as 7, and the windows count it as 0.
     const windowsOfDay = offPeak.filter(({ weekday }) => weekday === day.weekday % 7);
     for (const window of windowsOfDay) {
-      // Minutes beyond 1,440 roll over to the next day. The hour is set because daylight saving time makes some
-      // days start at 01:00.
+      // A window's times are minutes after midnight, and those beyond 1,440 roll over to the next day. The hour is set
+      // to 0 because daylight saving time makes some days start at 01:00.
       const from = maxDate(day.set({ hour: 0, minute: window.from }).toJSDate(), within.from);
       const to = day.set({ hour: 0, minute: window.to }).toJSDate();
       yield { from, to: to < within.to ? to : within.to };

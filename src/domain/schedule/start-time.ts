@@ -33,8 +33,9 @@ function keepsToOffPeak(start: StartPolicy, calendar: Calendar): boolean {
 }
 
 /**
- * Returns until when a migration that is due now can still start: for two hours, unless a freeze begins sooner. A
- * nightly one, which keeps to the off-peak hours, must also start while more than 30 minutes of those are left.
+ * Returns until when a migration that is due now can still start, which is how long a user has to move its OBProxies
+ * out first. That is two hours, the most that a start may be late, unless a freeze begins sooner. A nightly migration,
+ * which keeps to the off-peak hours, must also start while more than 30 minutes of those are left.
  */
 export function getLatestStartTime(
   { spec }: Pick<MigrationRequest, 'spec'>,
@@ -46,8 +47,9 @@ export function getLatestStartTime(
   const isNightly = keepsToOffPeak(spec.start, calendar);
   const minRemainingMs = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
 
-  // The search reaches beyond the two hours by the time that must be left of a night, which is subtracted again below.
-  // The migration is due, so the first permitted window is the current one.
+  // A nightly migration that starts in two hours needs its window to last 30 minutes longer, so the search covers those
+  // too, and the result subtracts them again. The migration is due, so a permitted window is open now, and it comes
+  // first.
   const within = { from: now, to: new Date(now.getTime() + MAX_START_DELAY_MS + minRemainingMs) };
   const [currentWindow = within] = isNightly
     ? listOffPeakRanges(calendar, within)
@@ -109,8 +111,8 @@ export function getNextStartTime(
   now: Date,
   configuredCalendar: Calendar,
 ): Date | 'never' {
-  // The last approval counts, and `since` is when the migration's turn came. After the clock was set back, these stored
-  // times may be in the future. They must not delay the migration.
+  // A request counts as approved from its last approval, and `since` is when the migration's turn came. After the clock
+  // was set back, these stored times may be in the future. They must not delay the migration.
   const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));
   const approvedAt = clampToNow(approvals.at(-1)?.at ?? since);
 

@@ -34,8 +34,10 @@ export function describeProblemClusters(
   { migrationIndex, code }: Problem,
   status: RequestStatus,
 ): ClusterStatus[] {
-  // An OCP in doubt may have the clusters, but is silent, so it may have finished a takeover unseen. While a move-out
-  // is still open, none has been sent. These recovery facts describe only the active migration.
+  // Suppose that OCP sh falls silent during its takeover of `payments`. It may have finished unseen, so it is one of
+  // the `ocpsInDoubt`: those that may have the clusters and give no clear answer. While a move-out is open, however, no
+  // takeover has been sent yet. `status.recovery` describes only the active migration, on which the recovery buttons
+  // act.
   const { ocpsInDoubt = [], operation } = status.recovery ?? {};
   const isActive = migrationIndex === status.activeMigrationIndex;
   const maySilentOcpHaveThem = isActive && operation?.kind !== 'move-out' && ocpsInDoubt.length > 0;

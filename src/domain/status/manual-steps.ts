@@ -34,6 +34,8 @@ export function listManualSteps({ spec, migrations, decisions }: MigrationReques
     .flatMap(({ neighbor }) => neighbor);
   if (neighbors.length > 0) steps.push({ kind: 'migrate-neighbors', neighbors: sortUniqueNames(neighbors) });
 
+  // An unfinished takeover can leave a stale record whatever the outcome. Hosts matter only if their cluster has left
+  // the source for good.
   steps.push(...migrations.flatMap(listStaleRecordSteps));
   steps.push(...listHostSteps(succeeded, spec.target !== undefined, decisions));
   return steps;
@@ -56,9 +58,10 @@ function listHostSteps(
   hasTarget: boolean,
   decisions: readonly Decision[],
 ): ManualStep[] {
-  // Remaining hosts were approved for deletion, but are still there. Retained ones were never to be deleted. With a
-  // target, both OCPs now list all of these, and the advice is to retain them. Without one, the advice is to delete
-  // them, so it includes a retained host only if Moveout kept it because it could not check what else runs there.
+  // The source may still list two kinds of host: remaining ones were approved for deletion, and retained ones were not.
+  // With a target, both OCPs now list them all. Deleting one from the source could cut the target's connection to it,
+  // so the advice is to retain them. Without a target, the advice is to delete them before any OCP takes the cluster
+  // over. That advice includes a retained host only if Moveout kept it because it could not check what else runs there.
   const remaining = succeeded.flatMap(({ history }) => history.remainingHosts);
   const retained = succeeded.flatMap(hasTarget ? listRetainedHosts : listHostsOfUnknownUse);
   const hosts = sortUniqueNames([...remaining, ...retained]);

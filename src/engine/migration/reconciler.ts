@@ -101,6 +101,8 @@ async function runMigration(
     const { request } = context;
     const plan = planMigration(context, lane);
     logObservation(engine, context, plan);
+
+    // The plan's memory is complete, so it replaces the old one.
     saveMemory(engine, request, index, plan.memory ?? {});
 
     // Slack shows some observations that no event records, such as an OCP that has stopped responding.
@@ -128,7 +130,7 @@ function logObservation(
   { request, migration }: PlannerContext,
   { basis, commands }: Plan,
 ): void {
-  // The basis is the observation from which a plan follows. Without one, there is nothing to log.
+  // The basis is the observation from which a plan follows. Some plans need none, such as the reaction to a write.
   if (basis === undefined) return;
 
   // A plan that needs more reads is made again, so its observation would be logged twice.

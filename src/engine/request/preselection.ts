@@ -22,7 +22,8 @@ const TENANT_READ_CONCURRENCY = 4;
  *
  * A metadata cluster is never proposed, so a cluster qualifies only once its tenants rule out that it is one.
  *
- * @param keys If given, only the migrations that contain one of these clusters are considered.
+ * @param keys If given, only the migrations that contain one of these clusters are considered. The form uses that to
+ * ask whether the other clusters behind an OBProxy could be requested too.
  */
 export async function fetchPreselection(
   engine: Pick<EngineContext, 'requestStore'>,

@@ -41,14 +41,21 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
     },
   });
 
-  // The next run is at the next deadline or the next check, whichever comes first.
+  // The next run is at the next deadline or the next check, whichever comes first. `request` lacks an event that was
+  // just stored. Its deadline is then the one that has passed, so the next run comes at once and finds the following
+  // one.
   const deadlineAt = findNextDeadline(request, now, approvalTtlMs)?.at;
   if (deadlineAt === undefined) return recheckAt;
   if (recheckAt === undefined) return deadlineAt;
   return deadlineAt < recheckAt ? deadlineAt : recheckAt;
 }
 
-/** Runs the checks that cannot wait for the hourly one, and returns when to look again; `undefined` if there are none. */
+/**
+ * Runs the checks that cannot wait for the hourly one, such as those of a cluster whose location is unknown, or of an
+ * OBProxy that someone is about to move.
+ *
+ * @returns When to look again; `undefined` if the hourly check is enough.
+ */
 async function runRechecks(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   // Each delay is zero if that check is due now, and `undefined` if the hourly check is enough.
   const clusterDelayMs = getRecheckDelayMs(engine, request);

@@ -96,7 +96,7 @@ export async function deleteUnneededSecrets(
 
   const unfinished = migrations.filter(isUnfinished);
 
-  // The encryption key is needed only to export credential files. The history names each cluster's delivered file.
+  // The secret `key` encrypts the credential files, so it is needed until every cluster's file has been delivered.
   const hasUndeliveredCredentials = unfinished.some(({ clusters, history }) =>
     clusters.some((key) => !(key in history.credentialFiles)),
   );
@@ -154,8 +154,8 @@ export async function deleteRejectedSecret(
 }
 
 /**
- * Deletes the secrets that a crash left behind for requests that were never opened or have ended. It must run
- * before new requests are accepted.
+ * Deletes the secrets that a crash left behind for requests that were never opened or have ended. It must run before
+ * new requests are accepted, because a request's secrets are stored just before the request, and would look stale.
  */
 export async function deleteStaleSecrets({
   secretStore,

@@ -38,8 +38,9 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const { readPassword, secretStore } = engine;
   const client = getOcpByName(engine, prompts.ocp);
 
-  // Collect the secrets to try. Entered ones override those of the password command, which runs only for the form.
-  // Only the form passes a `spec`. An action passes a `requestId`, and that request's stored secrets supply the rest.
+  // There are two callers: the form for a new request passes its `spec`, and the dialog of a recovery action passes a
+  // `requestId`. Passwords that the user has not entered come from `readPassword` for the form, which runs
+  // MOVEOUT_PASSWORD_COMMAND if that is set, and from the request's stored secrets for an action.
   const usesPasswordCommand = spec !== undefined && readPassword !== undefined;
   const provided = usesPasswordCommand
     ? await fetchProvidedPasswords(readPassword, spec, migrations.flat(), input.secrets)
@@ -50,8 +51,8 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
 
   const precheckCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
     // This stage ignores the objections that the migration resolves: that the source still manages the cluster, and
-    // that a standby's primary must come first, if the migration has several clusters. That is safe for a recovery
-    // action too, which uses only the wrong passwords of this result.
+    // that a standby's primary must come first, if the migration has several clusters. A recovery action may come after
+    // the move-out, but the stage does no harm there, because an action uses only the `wrongPasswords` of the result.
     const stage = { kind: 'before-move-out', clusterCount } as const;
 
     // OCP is not asked about a cluster for which the password command has failed.
@@ -101,6 +102,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
 
   return {
     migrations: verdicts.map((migration) => migration.map(({ clusterSpec }) => clusterSpec)),
+    // The caller submits these for storing, so the ones that are already stored are left out.
     secrets: newSecrets,
     wrongPasswords,
     rejections,
