@@ -108,8 +108,9 @@ export function createScheduler({
       const since = entry.failure?.errorCode === errorCode ? entry.failure.since : monotonicMs;
       entry.failure = { errorCode, since };
 
-      // Adding the elapsed time doubles the delay with each retry. Counting attempts instead would let a burst of
-      // events during a brief outage postpone the next one for too long.
+      // The delay is a second more than the error has lasted, so it doubles with each retry: 1, 2, 4 seconds. It does
+      // not count the attempts, because every new event causes one, and a burst of them would postpone the retry for
+      // too long.
       return computeDueTime(Math.min(INITIAL_BACKOFF_MS + monotonicMs - since, MAX_BACKOFF_MS));
     }
   }

@@ -40,8 +40,9 @@ export async function loadStatusReport(
 
 /** Returns what the engine is doing for a request now, from which the publisher decides how often to update Slack. */
 export function getActivity(engine: StatusSources, { id, migrations }: MigrationRequest): RequestActivity {
-  // Look for a stall of an unfinished migration. The planner's memory has the migration as it was last planned, and so
-  // knows of a stall that has begun since the caller loaded the request.
+  // A stall lets the request's messages jump the queue for Slack, even if it begins while they wait there. The caller's
+  // copy of the request is older than such a stall, so this asks the planner's memory, which has each migration as it
+  // was last planned.
   const hasStall = migrations.some(
     ({ outcome }, index) =>
       outcome === undefined && getMemory(engine, id, index).migration?.stallReason !== undefined,
@@ -54,7 +55,8 @@ export function getActivity(engine: StatusSources, { id, migrations }: Migration
     return isInProgress(migration) || (isPending(migration) && isDelayed);
   });
 
-  // The planner has one memory for each approved request that has not ended.
+  // All requests share Slack's limit on edits, so the publisher slows down with their number. The planner has one
+  // memory for each approved request that has not ended.
   const requestCount = engine.memories.size;
   return { pace: getPace(activeMigrations), hasStall, requestCount };
 }

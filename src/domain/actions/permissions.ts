@@ -60,7 +60,8 @@ export async function checkRoleMembership(
   allowlist: Allowlist | undefined,
   membership: Membership,
 ): Promise<RoleDenial | undefined> {
-  // A member needs only a full account in the workspace, and a viewer only to be in the channel, even as a guest.
+  // A member may run `/moveout help` and `/moveout doctor`, and needs only a full account in the workspace. A viewer
+  // may look at requests, and needs only to be in the channel, even as a guest.
   if (role === 'member') return (await membership.isFullMember()) ? undefined : 'not-full-member';
   if (role === 'viewer') return (await membership.isInChannel()) ? undefined : 'not-in-channel';
 

@@ -106,7 +106,8 @@ export function mayHaveLeftSource({
   // them.
   if (stallReason === 'managed-twice') return true;
 
-  // An OCP may be moving a cluster right now, or an operator has asked to send its move-out again.
+  // An OCP may be moving a cluster right now. A move-out that an operator has asked to send again counts too. The
+  // migration would otherwise be pending again, and a pause or a cancellation would keep the call from being sent.
   if (operation.kind !== 'none' || operation.isResend === true) return true;
 
   // A rollback counts as having left until it ends. Once its clusters are back, it would otherwise look like a
@@ -158,7 +159,10 @@ export function hasUnmanagedCluster({
   return destination !== 'none' && Object.values(knownLocations).includes('none');
 }
 
-/** Lists the keys of the clusters that have moved out, and whose hosts must be checked before the migration continues. */
+/**
+ * Lists the keys of the moved-out clusters for which Moveout must check that the source has deleted their hosts, before
+ * the migration continues.
+ */
 export function listClustersForHostCheck(migration: MigrationState): string[] {
   const { clusters, knownLocations, destination, operation, stallReason, hostDeletion } = migration;
 
@@ -169,10 +173,12 @@ export function listClustersForHostCheck(migration: MigrationState): string[] {
   const isStalledOtherwise = stallReason !== undefined && stallReason !== 'hosts-not-deleted';
   if (operation.kind !== 'none' || isStalledOtherwise) return [];
 
-  // A host may come back, so the check is repeated before each attempt at the takeover, unless an operator has
-  // overridden it. Without a target, the first result is final.
+  // A host may reappear in the source, so even a cleared cluster is checked before each attempt at its takeover. Only
+  // `overridden` ends that: an operator has accepted that hosts may remain.
   const movedOut = clusters.filter((key) => knownLocations[key] === 'none');
   if (destination === 'target') return movedOut.filter((key) => hostDeletion.cleared[key] !== 'overridden');
+
+  // Without a target, no takeover follows, so a cluster is checked only until it is first cleared.
   return movedOut.filter((key) => !(key in hostDeletion.cleared));
 }
 
@@ -191,8 +197,10 @@ export function getRecoveryDestination(
 }
 
 /**
- * Finds the OCP that may already manage a cluster that a recovery action would give to the other OCP. A rollback has
- * OCP hz take `payments` over, for example, so OCP sh competes. If that OCP is unreachable, the confirmation names it.
+ * Finds the OCP that may already manage a cluster that a recovery action would give to the other OCP.
+ *
+ * For example, a rollback has hz take `payments` over, so sh competes. If sh is unreachable, the confirmation dialog
+ * names it, and an operator who confirms goes on without it.
  *
  * @returns The OCP's role, or `undefined` if the action cannot leave a cluster managed by both OCPs.
  */
@@ -203,11 +211,11 @@ export function findCompetingOcp(migration: MigrationState, action: ActionKind):
   if (stallReason === undefined) return undefined;
 
   // Rolling forward has the target take the cluster over, even during an unfinished move-out, so the source may still
-  // manage it. Without a target, nothing is taken over, and naming the source would let the operator go on without
-  // the only OCP that can confirm the move-out.
+  // manage it.
   if (action === 'roll-forward' && migration.approvedDestination === 'target') return 'source';
 
-  // No OCP competes if nothing is to be taken over, or no cluster has moved yet.
+  // No OCP competes if no cluster has moved yet, or if there is no target and so no takeover. In the latter case, only
+  // the source can confirm the move-out, so the operator must not be offered to go on without it.
   const destination = getRecoveryDestination(migration, action);
   if (destination === 'none' || !mayHaveLeftSource(migration)) return undefined;
 

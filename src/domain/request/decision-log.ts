@@ -59,9 +59,8 @@ export function toDecision(
   const migration = 'migration' in event ? request.migrations[event.migration] : undefined;
   const clusters = migration?.clusters ?? request.migrations.flatMap((candidate) => candidate.clusters);
 
-  // An override accepts something that the stall describes and its own event does not: the names of the skipped
-  // subtasks, the hosts that Take Over Anyway leaves behind, or the strategies that Continue Without Backups does
-  // without.
+  // An override's event does not say what the operator has accepted, so that is taken from the stall: the names of the
+  // skipped subtasks, the hosts that Take Over Anyway leaves behind, or the missing strategies.
   const stall = migration?.history.stall;
   const decision: Decision = {
     ...entry,
@@ -72,6 +71,9 @@ export function toDecision(
     waivedOcps: getWaivedOcps(event),
     remainingHosts: action === 'take-over-anyway' ? stall?.hosts : undefined,
   };
+
+  // `skip-backups` is Continue Without Backups. Its event has `coversRest` only if the operator has extended that
+  // choice to the remaining migrations.
   if (action !== 'skip-backups') return decision;
   return { ...decision, missingBackups: stall?.missingBackups, coversRest: 'coversRest' in event };
 }

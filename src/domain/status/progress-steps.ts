@@ -92,8 +92,11 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
   const { destination, knownLocations, outcome, history } = migration;
   const results = listPreparationResults(spec, migration);
 
-  // A rollback replaces all further steps. An aborted move-out has the same outcome, but rolls nothing back.
+  // If someone has aborted the move-out, the outcome is `rolled-back`, but there was no rollback to show.
   if (hasEndedByAbort(migration)) return results;
+
+  // A rollback replaces all further steps. The destination shows one that an operator has chosen, and only the outcome
+  // shows that someone has returned the clusters in the console.
   if (destination === 'source' || outcome === 'rolled-back') {
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
   }
@@ -108,7 +111,8 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
   const hasArrived = outcome === 'migrated' || isEveryClusterIn('target', knownLocations);
   results.push({ kind: 'takeover', isDone: hasArrived });
 
-  // The backups are a step only while Moveout sets them up. Afterward, the checks tell what has become of them.
+  // The spec's `recreated` lists the strategies that Moveout is to recreate. They are a step only between the takeover
+  // and the end of the migration. Afterward, the checks tell what has become of them.
   const hasBackups = migration.clusterSpecs.some(({ backups }) => backups.recreated.length > 0);
   if (hasArrived && hasBackups && outcome === undefined) results.push({ kind: 'backups', isDone: false });
 
@@ -125,8 +129,9 @@ function listPreparationResults(
   const isPreparing = migration.outcome === undefined && needsPreparation(migration);
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
 
-  // Every cluster that has yet to move out needs its own file, unless the requester exports them in the console. The
-  // step is done once a file has been delivered, and the preparation waits for no further one.
+  // Unless the requester exports the credentials in the console, the preparation waits for a file for each cluster that
+  // is still in the source. Waiting for none does not make the step done, because someone may have moved the clusters
+  // out in the console before any file was delivered.
   if (!exportedInConsole) {
     const hasAnyFile = Object.keys(credentialFiles).length > 0;
     const hasFile = (clusterSpec: ClusterSpec) => getClusterKey(clusterSpec) in credentialFiles;
@@ -141,7 +146,7 @@ function listPreparationResults(
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
 function listSourceResults(migration: Migration): ProgressStepState[] {
   const { clusters, knownLocations, operation, clusterSpecs, hostDeletion, history, stallReason } = migration;
-  // `departed` also has the clusters that have returned since, so the recorded location must be checked too.
+  // `departed` lists the clusters that have ever left the source. One may be back, so its location must be checked too.
   const hasMovedOut = clusters.every(
     (key) => history.departed.includes(key) && knownLocations[key] !== 'source',
   );
@@ -151,16 +156,18 @@ function listSourceResults(migration: Migration): ProgressStepState[] {
   // knows nothing about these steps.
   if (hasSucceeded(migration) && !hasMovedOut) return [];
 
-  // The host deletion follows the move-out, and is not over while the migration is stalled on it. Otherwise, it is over
-  // once every cluster is cleared or already in the target, or the migration has gone on to a takeover or has
-  // succeeded.
+  // The host deletion is over once the hosts of every cluster are cleared: seen gone or offline, or left behind by an
+  // operator. A cluster that someone has taken over in the console may never be cleared, so its arrival counts too.
   const areHostsCleared = clusters.every(
     (key) => key in hostDeletion.cleared || knownLocations[key] === 'target',
   );
+
+  // A takeover or a successful end also shows that the step is over. It never is before the move-out is, or while the
+  // migration is stalled on the hosts.
   const hasGoneOn = hasSucceeded(migration) || operation.intent?.kind === 'takeover';
   const isDone = hasMovedOut && stallReason !== 'hosts-not-deleted' && (areHostsCleared || hasGoneOn);
 
-  // It is left out if no host is to be deleted, or if it is over and none was seen deleted.
+  // The step is left out if no host is to be deleted, or if it is over and no host was seen deleted.
   const deletedHosts = isDone ? listDeletedHostNames(migration) : undefined;
   const affectedHosts = deletedHosts ?? clusterSpecs.flatMap(listApprovedHosts);
   if (affectedHosts.length === 0) return [moveOut];

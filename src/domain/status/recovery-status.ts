@@ -70,8 +70,9 @@ function findDoubts(
   // The migration's index is only copied into the problem, and is not needed here.
   const stall = stallReason === undefined ? undefined : describeLastStall(spec, migration, 0);
 
-  // An OCP may have the clusters if Moveout has not seen the end of an operation there: the open one, or a takeover
-  // that an operator has dropped. So may an OCP in which they were sighted.
+  // An OCP may have the clusters if Moveout has not seen how an operation there has ended. That applies to the open
+  // operation, and to the `unconfirmedTakeovers`, which an operator gave up while they were open, as by rolling back.
+  // An OCP in which the clusters were sighted may have them too.
   const roles = [...(history.unconfirmedTakeovers ?? [])];
   if (operation.kind !== 'none') roles.unshift(operation.intent.ocp);
   const possibleManagers = roles.map((role) => getOcpName(spec, role));

@@ -53,7 +53,8 @@ export function deriveRequestStatus(
   const startsAt = findFutureStart(request, context);
   const phase = deriveRequestPhase(request, clusters, startsAt);
 
-  // What is missing, and what the request waits for, decide how urgent it is.
+  // What is missing, and what the request waits for, decide how urgent it is. A request can be paused for several
+  // reasons at once, and the most serious comes first.
   const followUps = listFollowUps(request);
   const unapprovedResults = listUnapprovedResults(request);
   const pauses = derivePauses(request);
@@ -111,9 +112,11 @@ export function deriveRequestStatus(
     },
     estimate: deriveEstimate(request, context, problems),
     activeMigrationIndex,
+    // A move-out or takeover is being sent, and OCP is not yet known to have accepted it.
     isAwaitingAcceptance: activeMigration?.operation.kind === 'sent',
     hasTask: migrations.some(({ history }) => history.task !== undefined),
     clusters,
+    // These are still in the source, and can go into a new request.
     requestableClusters: listRequestableClusters(spec, clusters),
     proxies: listProxyStatuses(request),
     proxyWait: request.proxyWait,
@@ -289,7 +292,8 @@ function recommendAction(
   const findFirstAvailable = (kinds: readonly ActionKind[]) => kinds.find((kind) => available.includes(kind));
   const { problems, pause, clusters } = status;
 
-  // For a stall, the table of problems says what to click. Retrying the backups must be able to fix one of them.
+  // For a stall, the table of problems lists the actions to recommend, the best first. If the stall is about backups
+  // and a retry could restore none of the missing strategies, a user has to judge.
   const stall = findActiveStall(status);
   if (stall?.code === 'backups-failed') {
     const canRetryHelp = listBackupRemedies(stall.missingBackups).includes('retry-backups');
@@ -304,8 +308,8 @@ function recommendAction(
   // Second, Resume would look like the remedy for a cluster that is unmanaged, but it only starts the next migration.
   if (pause !== undefined && clusters.some(isUnmanaged)) return undefined;
 
-  // A blocked migration needs Retry unless Moveout starts it by itself once the cause is gone. Resume comes first,
-  // because nothing starts during a pause.
+  // A blocked migration needs Retry unless Moveout starts it by itself once the cause is gone. If the request is also
+  // paused, Resume is available and comes first, because nothing starts during a pause.
   const needsRetry = problems.some(
     (problem) => problem.state === 'blocked' && !isRetriedAutomatically(problem),
   );

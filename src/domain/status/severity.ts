@@ -112,14 +112,17 @@ export function deriveSeverity(
   // Any problem that is left is a blocked migration that does not hold up the others.
   if (problems.length > 0) return 'warning';
 
-  // It is also a warning if an urgent follow-up does not page, or if the request has ended with only part of its work
-  // done.
+  // An urgent follow-up means that a cluster or an OBProxy is unmanaged, or that a cluster is managed twice. One that
+  // gets here does not page, as after a hand-off, and is a warning. So is a request that has ended with only part of
+  // its work done.
   if (listUrgentFollowUps(status).length > 0 || phase === 'incomplete') return 'warning';
 
-  // The other follow-ups count only while the request is paused or has ended, and only if they are not routine. During
-  // a pause, one that is normal until the end does not count either, such as an OBProxy that follows its clusters.
+  // The less urgent follow-ups count only while the request is paused or has ended.
   const hasEnded = endedAt !== undefined;
   if (phase !== 'paused' && !hasEnded) return 'none';
+
+  // Routine ones, such as the credential import, never count. Nor does one that is expected until the request ends:
+  // during a pause, an OBProxy that moves after its clusters is meant to be still in the source.
   const dueFollowUps = followUps.filter(
     (followUp) => hasEnded || !getFollowUpRule(followUp, status).isExpectedUntilEnd,
   );
