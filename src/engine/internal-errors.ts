@@ -102,6 +102,7 @@ export function createInternalErrors({
         report(queueName, error, { request: requestId });
 
         // An operational error, such as an outage of the storage, is no bug, so the card must not report it as one.
+        // That includes a `RequestNotBuiltError`, which counts as internal only for the log and the health check.
         setFailing(requestId, queueName, !(error instanceof OperationalError));
         throw error;
       }

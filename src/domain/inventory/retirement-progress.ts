@@ -39,7 +39,9 @@ export function countRetirementProgress(
   const isReadable = listings.some((listing) => listing.ocp === ocpName && listing.kind === 'readable');
   if (!isReadable) return { kind: 'unknown', ocp: ocpName };
 
-  // The total consists of the clusters that are still there and can move, and of those that have departed.
+  // The total consists of the clusters that are still there and can move, and of those that have departed. `listed`
+  // covers all OCPs, because an entry that an unfinished takeover has left behind is known to be stale only if another
+  // entry shows the cluster as managed.
   const listed = listManagedClusters(listings);
   const remaining = listed.filter((cluster) => cluster.ocp === ocpName && !isStaleRecord(cluster, listed));
   const movable = remaining.filter((cluster) => !looksLikeMetadataCluster(cluster));
@@ -72,9 +74,10 @@ export function listCurrentSources(requests: readonly MigrationRequest[]): strin
   return last === undefined ? [] : [last.spec.source];
 }
 
-/** Lists the clusters that a request has taken out of its source, or is going to. One that has returned is left out. */
+/** Lists the clusters that a request has taken out of its source, or is going to. */
 function listDepartures(request: MigrationRequest): Departure[] {
-  // Even after its migration, a cluster has not arrived while its location is in doubt or an operator is finishing it.
+  // Even after its migration, a cluster has not arrived while it has an open follow-up about its location, or about a
+  // hand-off that an operator is still finishing. Once those are gone, a handed-off cluster counts as arrived.
   const unplacedKeys = listFollowUps(request)
     .filter((followUp) => isAboutLocation(followUp) || isAboutHandOff(followUp))
     .map(({ cluster }) => cluster);
@@ -82,6 +85,7 @@ function listDepartures(request: MigrationRequest): Departure[] {
   const departures: Departure[] = [];
   for (const migration of request.migrations) {
     for (const cluster of migration.clusterSpecs) {
+      // A cluster that meets neither condition was rolled back or never migrated. It is in the source, and is left out.
       if (isUnfinished(migration) || unplacedKeys.includes(getClusterKey(cluster))) {
         departures.push({ cluster, hasArrived: false });
       } else if (hasSucceeded(migration) || migration.outcome === 'handed-off') {

@@ -197,11 +197,13 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
     // This stall is stored already.
     if (stallReason === reason) return WAIT;
 
-    // An outage does not replace the reason of an earlier stall, unless it hides the result of an open operation.
+    // A stall on an outage ends by itself once the OCP responds, so it must not replace a stall whose cause may still
+    // be there. The exception is an outage during an open operation, because it hides what has become of that
+    // operation.
     if (reason === 'unreachable' && stallReason !== undefined && operation.kind === 'none') return WAIT;
 
-    // An outage is described by the read that failed. Any other obstacle is described by the cluster's status, if it
-    // is busy.
+    // An outage is described by `explanation`, which says why a location or the task is unknown. The other obstacles
+    // have a description only if a cluster has just arrived in an OCP that is still working on it (`busyState`).
     const failure = reason === 'unreachable' ? explanation : busyState;
     if (!hasDelayLasted) return { kind: 'retry', failure };
     return storeEvents({ type: 'stalled', reason, failure });

@@ -37,9 +37,9 @@ export function updateSightings(
   // An OCP that is the cluster's recorded location must respond anyway, so any sighting of it is dropped.
   if (role !== undefined && migration.knownLocations[key] === role) return otherSightings;
 
-  // The read matters only if this OCP could get in the way of a takeover. For the source and the target, that is while
-  // the cluster awaits one by the other. A third OCP counts whenever a takeover is planned, because even a move-out that
-  // is still running is soon followed by it.
+  // The read matters only if this OCP could get in the way of another OCP's takeover. The source counts while the
+  // cluster awaits a takeover by the target, and the other way around in a rollback. A third OCP counts whenever a
+  // takeover is planned, because even a move-out that is still running is soon followed by the takeover.
   const isThirdOcp = role === undefined;
   const isTakeoverPlanned = migration.destination !== 'none';
   const canInterfere = (isThirdOcp && isTakeoverPlanned) || isAwaitingTakeoverElsewhere(migration, report);
@@ -63,8 +63,9 @@ function isSighting(
   { history, waivedOcps }: Migration,
   { ocp, role, key, presence }: PresenceReport,
 ): boolean {
-  // A sighting needs some sign of the cluster. The very entry that Moveout's move-out has removed, whose ID is in
-  // `removedIds`, is none: a new takeover would assign another ID, so that list is out of date.
+  // A sighting needs some sign of the cluster, so a failed read is not enough (`mayHaveCluster` is then false). Nor is
+  // the very entry that Moveout's move-out has removed, whose ID is in `removedIds`: a new takeover would have assigned
+  // another ID, so that list is merely out of date.
   const isRemovedEntry =
     role === 'source' && presence.entry !== undefined && presence.entry.id === history.removedIds[key];
   if (!mayHaveCluster(presence) || isRemovedEntry) return false;
@@ -93,7 +94,8 @@ export function isSightingUnresolved(
   const { role, presence } = report;
   if (isManaging(presence)) return false;
 
-  // A takeover in the source or the target needs no wait here, because the transition table follows its task.
+  // A takeover in the source or the target needs no wait here, because the transition table follows its task. It does
+  // not follow a task in a third OCP (which has no `role`), so there the sighting must hold up the takeover.
   if (presence.kind === 'arriving' && role !== undefined) return false;
 
   // A clear no would have ended the sighting, so one that is still there is unresolved.

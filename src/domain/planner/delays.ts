@@ -61,13 +61,15 @@ export function planRetry(
  */
 export function planOutage(context: PlannerContext, cause: Failure, since?: number): Plan {
   const { migration, memory, snapshot } = context;
-  // The failure keeps only what describes it, and always names an OCP. `origin` is set if Slack or Moveout itself has
-  // failed instead, so that the message does not blame that OCP.
+  // The failure keeps its description, but not the fields that classify it, such as `kind`: here it only explains an
+  // outage. It always names an OCP. `origin` is set if Slack or Moveout itself has failed instead, so that the message
+  // does not blame that OCP.
   let failure: Failure = { ...getFailureDescription(cause), ocp: cause.ocp ?? getResponsibleOcp(context) };
   if (cause.origin !== undefined) failure = { ...failure, origin: cause.origin };
 
-  // A new delay counts from the start of the reads, not from their failure. A single precheck can hang for longer than
-  // the limit, and counting from its end would double the time until the stall.
+  // A delay that is already running keeps its start. A new one counts from the start of the reads, not from their
+  // failure: a single precheck can hang for longer than the limit, and counting from its end would double the time
+  // until the stall.
   const delayedSince = since ?? memory.delay?.since ?? snapshot.startedAt;
 
   // The stall is stored only once. A migration that has already stalled on an outage keeps retrying.

@@ -35,16 +35,18 @@ const DEFERRAL = { type: 'operation-deferred' } as const;
 export function planMoveOut(context: PlannerContext, operation: Operation): Plan {
   const { request, migration } = context;
 
-  // The first move-out is Moveout's own first one, even if someone has already moved a standby out in the console.
+  // `needsPreparation` holds until Moveout itself has moved one of the migration's clusters out. A standby that someone
+  // has moved out in the console does not count.
   const isFirstMoveOut = needsPreparation(migration);
 
-  // Some OBProxies must leave the source before their clusters. The first move-out waits for that, and a later one
-  // stalls if such an OBProxy is in the source.
+  // Some OBProxies must leave the source before their clusters. Before the first move-out, Moveout asks a user to move
+  // them and waits. By a later one, a standby is already unmanaged, so such an OBProxy in the source is a stall.
   const proxyPlan = isFirstMoveOut ? planProxyMoveOut(context) : planProxyStall(context, operation.cluster);
   if (proxyPlan !== undefined) return proxyPlan;
 
-  // A move-out deletes the backup strategies. Those of all clusters are saved now, because an operator may move the
-  // remaining ones manually. Reading them can be slow, so it comes before the hosts, which must be current.
+  // A move-out deletes the backup strategies. Those of all clusters are saved at once, because an operator may move the
+  // other clusters manually. Reading them can be slow, so it comes before the hosts, which must be current. The
+  // commands run only together with the move-out; after an early return, a later pass plans them again.
   const saveCommands = listSpecsInSource(migration).flatMap((member) => planStrategySave(context, member));
 
   // The checks must pass and the credentials be delivered before the first cluster leaves.
@@ -65,12 +67,13 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   const retention = retainHostsInUse(hosts);
   if (retention !== undefined) return store(retention);
 
-  // Store the intent, and send the move-out. An old OCP has no move-out options and cannot delete hosts with it, so
-  // there the intent does not count as a request to delete them.
+  // Store the intent, and send the move-out. An old OCP has no move-out options and cannot delete hosts with the call.
+  // The client then omits `params`, so the intent must not record that the deletion was requested.
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
   const intent: MigrationEvent = {
     type: 'operation-intended',
     intent: operation,
+    // If the response is lost, a task with a higher ID is recognized as this move-out.
     lastTaskId: readLastTaskId(context.snapshot, cluster),
     clusterId: cluster.id,
     // While the cluster is unmanaged, no OCP reports its status, so users are shown this one.
@@ -117,9 +120,8 @@ function planStrategySave(
 ): Command[] {
   const entry = requireEntry(snapshot, request.spec.source, clusterSpec);
   const report = read(snapshot, { kind: 'backups', ocp: entry.ocp, id: entry.id });
-
-  // The full settings can contain storage keys, so they are saved with the secrets.
   const cluster = getClusterKey(clusterSpec);
+
   // The full settings can contain storage keys, so they are saved with the secrets. That replaces the saved settings of
   // the same scopes and keeps all others, so an empty report erases nothing.
   const commands: Command[] = [{ kind: 'save-backups', cluster, strategies: report.strategies }];
@@ -153,9 +155,9 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
     return store({ type: 'stalled', reason: 'rejected', failure: precheck.failure });
   }
 
-  // If the response is lost, Moveout takes a task with an ID above `lastTaskId` for its own. Normally this OCP has no
-  // task for the cluster yet. But an earlier takeover may have left a record behind, whose task must not be mistaken
-  // for that of this takeover.
+  // If the response is lost, Moveout recognizes this takeover's task by an ID above `lastTaskId`. Normally this OCP has
+  // no task for the cluster yet, so 0 will do. But an earlier takeover may have left a record behind, whose task must
+  // not be mistaken for the new one.
   const entries = read(snapshot, { kind: 'clusters', ocp: ocpName });
   const leftover = entries.find((entry) => getClusterKey(entry) === key);
   const lastTaskId = leftover === undefined ? 0 : readLastTaskId(snapshot, leftover);

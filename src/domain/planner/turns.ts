@@ -95,23 +95,24 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
     if (deadlinePlan !== undefined) return deadlinePlan;
   }
 
-  // A check has just found something wrong with an earlier cluster, and pauses the request if a second read agrees.
-  // This migration must not start before that is decided.
+  // A follow-up check has just found something wrong with a cluster that was migrated earlier. If a second read agrees,
+  // the request pauses, so this migration must not start before that read.
   if (context.isAwaitingSecondRead) return { waitMs: timeouts.stalledPollMs };
 
   // The table handles the migration whose turn it is, and the blocked ones.
   if (findLane(context) !== 'waiting') return undefined;
 
-  // An outage does not stall a migration before its turn. But a source that lists nothing may have lost its last
-  // cluster, which would stay unmanaged without an alert, so the table handles that too.
+  // A waiting migration is kept from the table, so that an OCP's outage does not stall it before its turn. The
+  // exception is a source with an empty cluster list. It may be restarting, but someone may also have moved its last
+  // cluster out. That cluster would stay unmanaged without an alert, so the table must handle this case.
   const isSourceEmpty = observation.reports.some(
     ({ role, presence }) =>
       role === 'source' && presence.kind === 'unknown' && presence.reason === 'empty-list',
   );
   if (isSourceEmpty) return undefined;
 
-  // The migration keeps waiting. It is observed more often while something unexpected awaits its confirmation. It has
-  // no step that could be held up, so any earlier delay or backoff is over.
+  // The migration keeps waiting. While a surprise awaits the read that confirms it, the shorter interval of a stalled
+  // migration applies. A waiting migration has no step that could be held up, so any earlier delay or backoff is over.
   const { surprises = [] } = memory;
   const waitMs = surprises.length > 0 ? timeouts.stalledPollMs : timeouts.waitingPollMs;
   return { waitMs, memory: { delay: undefined, backoff: undefined } };

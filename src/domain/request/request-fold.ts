@@ -57,6 +57,7 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     seq: 1,
     spec,
     requestedAt: at,
+    // The earliest time at which the next migration could start. Later events, such as the approval, move it forward.
     since: at,
     migrations,
     isApproved: false,
@@ -109,12 +110,13 @@ function pauseOnUnapprovedResult(
   // Only the end of a migration and a check of a cluster show a result.
   if (type !== 'ended' && type !== 'cluster-checked') return after;
 
-  // No pause is needed if no migration is waiting, or if the request is already paused for such a result.
+  // No pause is needed if no migration is waiting, or if the request is already paused for an unapproved result. A
+  // pause for another reason does not suffice, because `paused` lists every reason for the operator.
   if (!after.migrations.some(isPending)) return after;
   if (after.paused?.some(({ isUnapproved }) => isUnapproved)) return after;
 
   // Only a new result counts, because an operator may have resumed the request despite an old one. A result about an
-  // OBProxy does not: it stays unmanaged until its clusters have followed, so a pause would only prolong that.
+  // OBProxy never pauses: the OBProxy stays unmanaged until its clusters have migrated, so a pause would prolong that.
   const knownKeys = listUnapprovedResults(before).map(getResultKey);
   const hasNewResult = listUnapprovedResults(after).some(
     (result) => result.proxy === undefined && !knownKeys.includes(getResultKey(result)),
@@ -148,10 +150,13 @@ function beginProxyWait(
 
   return {
     ...request,
-    // A start is missed if it comes too long after `since`. The migration has taken its turn, so that counts from now.
+    // The request's `since` is when the next migration could first have started, and a start that comes too long after
+    // it is missed. Asking for the OBProxies shows that the migration has taken its turn, so lateness counts from now.
     since: at,
+    // `migration` is the index of the migration that starts once they have left, and `until` is the wait's deadline.
     proxyWait: { migration, proxies, since: at, until },
-    // The group's migrations run before any others, and its OBProxies have follow-ups from now on.
+    // `migrations` holds the indexes of the whole group, which runs before any other migration. The OBProxies have
+    // follow-ups from now on.
     currentGroup: migrations,
     requestedProxies: uniq([...request.requestedProxies, ...proxies]),
     proxyChecks: Object.fromEntries(otherChecks),
@@ -191,6 +196,7 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       // The request was rejected, was canceled or has expired. `endIfComplete` then ends its pending migrations.
       return { ...request, closed: { ...event, by: actor } };
     case 'paused':
+      // Either a user has paused the request, or Moveout has after its own downtime, which began at `downSince`.
       return addPause(request, { by: actor, at, downSince: event.downSince });
     case 'cluster-checked':
       return applyCheck(request, event);
@@ -200,15 +206,16 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       return { ...request, closedFollowUps: [...request.closedFollowUps, ...event.followUps] };
     case 'upgraded':
       // An earlier version of Moveout wrote the events so far. Folding them by the current rules may derive pauses and
-      // follow-ups that it did not have. So its own pauses replace those, and what it had finished with counts as closed.
+      // follow-ups that the request never had. So this event lists the pauses that it really had, which replace the
+      // derived ones, and the follow-ups that were over for that version, which count as closed.
       return {
         ...request,
         paused: event.pauses.length > 0 ? event.pauses : undefined,
         closedFollowUps: [...request.closedFollowUps, ...event.settledFollowUps],
       };
     case 'resumed':
-      // One Resume ends all pauses. Nothing could start during them, so lateness counts from now, and a migration
-      // that has recovered meanwhile loses the deadline of its earlier failures to start.
+      // One Resume ends all pauses. Nothing could start during them, so lateness counts from now. A migration is given
+      // up two hours after it first failed to start, and `resetFailures` stops that clock if it is no longer blocked.
       return { ...request, paused: undefined, since: at, migrations: request.migrations.map(resetFailures) };
   }
 }
@@ -269,20 +276,21 @@ function applyMigrationEvent(request: MigrationRequest, event: StoredMigrationEv
   const before = getMigration(request, index);
   const state = foldMigration(before, event);
   const clusterSpecs = state.clusters.map((key) => getClusterSpec(before, key));
-  const history = { ...before.history, ...foldHistory(before, state, event, request.seq) };
-  const after: Migration = { ...state, clusterSpecs, history };
+  const historyChanges = foldHistory(before, state, event, request.seq);
+  const after: Migration = { ...state, clusterSpecs, history: { ...before.history, ...historyChanges } };
 
   const migrations = request.migrations.with(index, after);
 
-  // The next migration misses its start if that comes too long after `since`. Time for which this one held it up does
-  // not count.
+  // `since` is when the next migration could first have started, and a start that comes too long after it is missed.
+  // Waiting for the event's migration must not count as being late, so an event that ends such a wait resets `since`.
   const since = resetsEarliestStart(event, before) ? at : request.since;
   const updated = { ...request, migrations, since };
 
   // After a rollback or a hand-off, the other migrations wait for an operator.
   if (shouldPauseRequest(before, after)) return addPause(updated, { by: 'moveout', at, migration: index });
 
-  // They also wait after the canary. That pause is attributed to the requester, who asked for it.
+  // They also wait after the first success, if the requester has asked for a canary. That pause is therefore attributed
+  // to the requester.
   const hasCanarySucceeded = isCanaryPending(request) && hasSucceeded(after);
   if (hasCanarySucceeded && migrations.some(isPending)) {
     return addPause(updated, { by: request.spec.requester, at, migration: index });

@@ -25,7 +25,8 @@ export function validateEncryptionKey(key: string): InputError | undefined {
   const usedClasses = CHARACTER_CLASSES.filter((pattern) => pattern.test(key));
   if (usedClasses.length < 3) return { code: 'too-few-classes' };
 
-  // If an ampersand was HTML-escaped in transit, the key that the user saved would not open the file.
+  // Slack writes `&`, `<` and `>` as `&amp;`, `&lt;` and `&gt;`. A key with one of those may thus differ from what the
+  // user typed and saved, and the saved key would then not open the credential file.
   return /&(amp|lt|gt);/.test(key) ? { code: 'html-entity' } : undefined;
 }
 

@@ -55,11 +55,13 @@ export function estimateSchedule(
   const remaining = sortBy(migrations.filter(isUnfinished), (migration) => (isInProgress(migration) ? 0 : 1));
   if (remaining.length === 0) return undefined;
 
-  // The start depends on when the request was approved, but not on who approved it.
+  // A migration can start only after the approval and until that expires, so a request that is not approved yet gets a
+  // made-up approval at `now`. Only its time matters, not its user.
   const assumedApprovals = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
   const medianMs = getMedianDurationMs(migrations);
 
-  // The migrations are laid out one after another. `end` is when all of them so far will have ended.
+  // The migrations are laid out one after another. `end` is when all of them so far will have ended, and thus the
+  // earliest start (`since`) of the next.
   const nights: EstimatedNight[] = [];
   let end = now;
   let totalMs = 0;
@@ -79,7 +81,7 @@ export function estimateSchedule(
     }
 
     // A migration is expected to take as long as the request's earlier ones, or else a guessed time for each cluster.
-    // One that is already overdue must not move the end into the past.
+    // A running migration that is already overdue must not move the end into the past.
     const durationMs = medianMs ?? clusterCount * GUESSED_CLUSTER_MS;
     end = maxDate(end, new Date(start.getTime() + durationMs));
     totalMs += durationMs;

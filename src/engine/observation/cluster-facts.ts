@@ -35,12 +35,15 @@ export function fetchSelectedFacts(
   const allOcps = engine.ocps.map(({ name }) => ({ ocp: name }));
 
   return evaluate(engine, (snapshot) => {
-    // Find the clusters in the OCP's list, without its stale records, and group them into migrations.
+    // Find the clusters in the OCP's list, without its records of those that have moved out.
     const listed = read(snapshot, { kind: 'clusters', ocp: ocpName }).filter(
       (cluster) => !isMovedOut(cluster),
     );
     const named = keys.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
-    const selected = groupWithStandbys(named, withStandbys ? listed : []);
+
+    // Each migration consists of a named cluster, preceded by those of its standbys that are among the candidates.
+    const standbyCandidates = withStandbys ? listed : [];
+    const selected = groupWithStandbys(named, standbyCandidates);
 
     // The details take several reads for each cluster, so the limit is checked first.
     if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) return { tooMany: selected.flat() };

@@ -48,6 +48,8 @@ export async function runPrecheck(
   shouldGiveUp = async () => false,
 ): Promise<PrecheckOutcome> {
   const key = getClusterKey(clusterSpec);
+
+  // The call always needs a password for root@sys, whereas the one for proxyro@sys is optional.
   const login = {
     rootSysPassword: secrets['root@sys']?.[key] ?? '',
     proxyroPassword: secrets['proxyro@sys']?.[key],
@@ -75,8 +77,9 @@ export async function runPrecheck(
       continue;
     }
 
-    // The precheck passes if OCP has no objection that counts, and Moveout has the settings for the hosts that OCP must
-    // add. Conflicts between tenant service names are only passed on, for a warning.
+    // The precheck passes if OCP has no objection that counts at this stage. A takeover also adds the cluster's hosts
+    // that are new to that OCP, so Moveout must have their settings, such as an SSH credential. Conflicts between
+    // tenant service names are only passed on, for a warning.
     let hostFailure = findPrecheckFailure(client.name, clusterSpec, result, stage);
     if (hostFailure === undefined) {
       const newHosts = resolveNewHostParams(client.name, clusterSpec, result, secrets);
@@ -90,15 +93,17 @@ export async function runPrecheck(
       hostFailure = newHosts.failure;
     }
 
-    // Another host is tried only if it could get a different result, for example if a password only seems wrong because
-    // this host is unreachable. Such a failure still has a `kind`, such as `wrong-password`, which is a probable cause.
+    // A failure is conclusive if every other host would give the same result.
     if (isConclusive(hostFailure, result)) return explainRejection(client, clusterSpec, hostFailure);
+
+    // Otherwise, the next host is tried. For example, a password may only seem wrong because this host is unreachable.
+    // If the failure has a `kind`, such as `wrong-password`, that guess is kept as a probable cause.
     lastFailure = hostFailure;
     if (hostFailure.kind !== undefined) firstProbableCause ??= hostFailure;
   }
 
-  // No host was conclusive. A probable cause is reported first, so that a later host that is down cannot hide
-  // a wrong password. Users may enter only a limited number of those, so each must be noticed.
+  // No host was conclusive. A probable cause is preferred, so that a later host that is down cannot hide a wrong
+  // password. Moveout limits how often a user may enter a wrong password, so it must notice each time.
   const failure = firstProbableCause ?? lastFailure;
   if (failure instanceof OcpError) throw failure;
   return explainRejection(client, clusterSpec, failure);
@@ -133,6 +138,7 @@ function createGiveUpCheck(
     migrations.find(({ clusters }) => clusters.includes(key))?.history.changeSeq;
 
   return async () => {
+    // A request that is no longer in the store counts as unchanged, so only the deadline applies.
     const current = (await requestStore.read(request.id))?.request ?? request;
     const isOverdue = monotonicClock.now().getTime() >= deadline;
     const hasMigrationChanged = getChangeSeq(current) !== getChangeSeq(request);
@@ -172,8 +178,9 @@ async function fetchPrecheckResult(
 }
 
 /**
- * Runs the precheck with a request's stored secrets, and falls back to the password command if a password is
- * missing or wrong. A stored secret is deleted only if OCP has definitely rejected it.
+ * Runs the precheck with a request's stored secrets. If a password is missing or wrong, it falls back to the password
+ * command, a configured program that supplies passwords. A stored secret is deleted only if OCP has definitely rejected
+ * it.
  *
  * @returns The parameters for the takeover, or why it is not possible.
  */
@@ -203,7 +210,7 @@ export async function precheckWithStoredSecrets(
   };
 
   // The first attempt uses the stored secrets. If a password is missing, it fails without asking OCP. Every cluster
-  // needs that of root@sys, and one that may be behind an OBProxy also that of proxyro@sys.
+  // needs the root@sys password, and a cluster that may be behind an OBProxy also needs the proxyro@sys password.
   const isProxied = spec.proxied?.includes(key) === true;
   const missingPassword = findMissingPassword(stored, key, isProxied);
   const firstResult = missingPassword ?? (await precheckWith(stored));
@@ -219,7 +226,8 @@ export async function precheckWithStoredSecrets(
   const provided = await fetchProvidedPasswords(engine.readPassword, spec, [clusterSpec], stored);
   const providerFailure = provided.missing[key];
   if (providerFailure !== undefined) {
-    // The command's failure explains a missing password, but must not hide that OCP has rejected a stored one.
+    // The command has not supplied a password either. If OCP has rejected a stored one, that stays the failure. If none
+    // was stored, the failure still asks an operator to enter it, and adds why the command has failed.
     if (missingPassword === undefined) return firstResult;
     return { kind: 'failed', failure: { ...missingPassword.failure, ...providerFailure.failure } };
   }
@@ -227,8 +235,9 @@ export async function precheckWithStoredSecrets(
   // The second attempt uses the command's passwords.
   const secondResult = await precheckWith(mergeSecrets(stored, provided.secrets));
 
-  // The command's passwords are stored if they have worked. But secrets that exist and seem empty could not be
-  // decrypted, for example after a change of the bot token from which the key derives, and must not be overwritten.
+  // The command's passwords are stored if they have worked, unless that would overwrite secrets that cannot be
+  // decrypted. Those load as empty although the store has an entry for the request. This happens, for example, after a
+  // change of the bot token, from which the encryption key is derived.
   const isUndecryptable =
     Object.keys(stored).length === 0 && (await engine.secretStore.listIds()).includes(request.id);
   if (secondResult.kind === 'failed' || isUndecryptable) return secondResult;
