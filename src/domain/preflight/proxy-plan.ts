@@ -2,8 +2,8 @@
  * Decides whether an OBProxy leaves the source before or after its clusters.
  *
  * An OBProxy asks the source for the addresses of its clusters. They can leave first only if the source retains those
- * addresses, and if no host would then be managed by two OCPs. See "Migrate a cluster between IDCs in OCP" in
- * https://github.com/oceanbase/ocp-doc.
+ * addresses, and if no host would then be managed by two OCPs. See "Migrate a cluster between IDCs in OCP":
+ * https://github.com/oceanbase/ocp-doc/blob/4d702857f33cda067d6319e9c968a6c102a96d94/en-US/1850.ocp-om-best-practices/750.ocp-idc-migration.md
  */
 
 import { uniq } from 'es-toolkit';

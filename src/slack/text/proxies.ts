@@ -1,7 +1,8 @@
 /**
  * What users must do, and must not do, with a request's OBProxies.
  *
- * The console steps follow "Move out an OBProxy cluster" in https://github.com/oceanbase/ocp-doc.
+ * The console steps follow "Move out an OBProxy cluster":
+ * https://github.com/oceanbase/ocp-doc/blob/d1568df1fa8395ce1c80674329b976df6e34df62/en-US/1850.ocp-om-best-practices/1230.moveout-the-obproxy-cluster.md
  */
 
 import { partition, uniq } from 'es-toolkit';
