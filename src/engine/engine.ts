@@ -16,15 +16,17 @@ import { getActivity, getRequestStatus } from './status-reader.ts';
 import { fetchTargetRequirements, hasSshCredential } from './takeover/required-inputs.ts';
 import { checkSecrets } from './takeover/secret-check.ts';
 
-/** Binds the use cases and queries to a context. Only the display queries use cached OCP responses. */
+/** Binds the use cases and queries to a context. */
 export function createEngine(context: EngineContext): Engine {
   const { requestStore, ocps } = context;
 
-  // In this context, each client's reads are replaced with the ones that may return a recent response again.
+  // A client's `recent` has variants of its reads that may return a response up to two seconds old. `display` is the
+  // context with those variants. It serves the queries that only fill a list or a form, never a check or a decision.
   const cachingClients = ocps.map((client) => ({ ...client, ...client.recent }));
   const display = { ...context, ocps: cachingClients };
 
   return {
+    // Requests, and what users do with them.
     loadRequest: (id) => requestStore.read(id),
     requireRequest: (id) => requireRequest(context, id),
     loadOpenRequests: () => loadOpenRequests(context),
@@ -38,10 +40,12 @@ export function createEngine(context: EngineContext): Engine {
     prepareAction: (...args) => prepareAction(context, ...args),
     handleAction: (...args) => handleAction(context, ...args),
 
+    // Follow-ups. A stored file that cannot be read is skipped, so their list may then be incomplete.
     hasSkippedRecords: () => requestStore.hasSkippedActive() || requestStore.hasSkippedArchived(),
     checkFollowUps: () => checkFollowUps(context),
     assessOcp: (ocpName) => assessOcp(context, getOcpByName(context, ocpName)),
 
+    // What the form and the lists need from the OCPs. The facts are for the preflight checks, so they are not cached.
     ocps,
     fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),

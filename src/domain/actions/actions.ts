@@ -225,6 +225,9 @@ function toRecoveryEvent(
   waivedOcps: readonly string[],
   observation?: CurrentLocations,
 ): RecoveryChosenEvent {
+  // The migration goes on from what was observed at the click. `locations` is merged into the recorded ones, so an
+  // empty object changes nothing. `clusters` replaces the move-out order, because primary and standby may have switched
+  // roles.
   const locations = observation?.locations ?? {};
   const clusters = [...(observation?.clusters ?? migration.clusters)];
   let event: RecoveryChosenEvent = { type: 'recovery-chosen', action, locations, clusters };

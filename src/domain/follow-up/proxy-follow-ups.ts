@@ -32,15 +32,20 @@ export function deriveProxyFollowUps(request: ProxyState): FollowUp[] {
 function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | undefined {
   const check = request.proxyChecks[proxy.name];
 
-  // The source has the OBProxy, which is also assumed until its first check. That is fine unless another OCP lists one
-  // of its servers too, a cluster has left without it, or Moveout has asked for its move-out and it has not left yet.
+  // The source has the OBProxy, which is also assumed until its first check.
   if (check === undefined || check.isInSource) {
+    // No other OCP may list one of its servers at the same time.
     const hasSecondOcp = check?.servers.some((server) => server.ocp !== request.spec.source);
     if (hasSecondOcp) return 'obproxy-mismatch';
+
+    // One of the request's clusters that it serves has left the source without it.
     if (proxy.requestedClusters.some((key) => hasLeftSource(request, key))) return 'obproxy-left-behind';
+
+    // It may stay, unless Moveout has asked for its move-out. `hasLeft` says whether the source has been seen without
+    // it since then, and stays set if it returns.
     if (!request.requestedProxies.includes(proxy.name)) return undefined;
     if (!check?.hasLeft) return 'obproxy-requested';
-    // It has left and is back in the source, which is judged below like any other takeover.
+    // Otherwise it has left and is back in the source, which is judged below like any other takeover.
   }
 
   // An OBProxy in no OCP works only from its cache, so a restart would cut applications off. That is expected while its
@@ -75,7 +80,9 @@ function hasStalledOrEnded({ migrations }: ProxyState): boolean {
 
 /** Whether one OCP runs every recorded server of an OBProxy, and manages the clusters that it serves. */
 function isTakenOver(proxy: ProxySpec, { servers, clusters }: ProxyCheck): boolean {
-  // The check has an entry for each OCP that lists one of the OBProxy's servers, or one of its clusters.
+  // `proxy.servers` are the servers that the spec has recorded. The check's `servers` and `clusters` have an entry for
+  // each OCP that lists one now. Exactly one OCP must list the servers: with two, the OBProxy is split or managed
+  // twice.
   const ocpNames = uniq(servers.map((server) => server.ocp));
   if (ocpNames.length !== 1) return false;
   const [ocpName] = ocpNames;

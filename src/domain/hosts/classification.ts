@@ -72,12 +72,14 @@ export function omitUnreadableThirdOcps(
 
 /** Lists everything that runs on a host besides the cluster that moves out, in the source or in another OCP. */
 function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts): HostUser[] {
-  // The source names the host's services itself. If it has not reported them, that makes the host unknown, not used.
+  // The source names the host's services itself. If it has not reported them, the list holds the placeholder
+  // `UNREPORTED_SERVICES`, which is no real service. `listUnreadableOcps` makes such a host unknown instead.
   const inSource = listOtherServices(host, cluster)
     .filter(({ type }) => type !== UNREPORTED_SERVICES.type)
     .map((service) => ({ ...service, ocp: cluster.ocp }));
 
-  // Another OCP may manage a cluster or an OBProxy at the same address. The migrating cluster itself does not count.
+  // Another OCP may manage a cluster or an OBProxy at the same address. It may also list the migrating cluster itself,
+  // for example as a stale record, which is no other use of the host.
   const otherListings = listings.filter((listing) => listing.ocp !== cluster.ocp);
   const otherClusters = otherListings.flatMap((listing) =>
     listClustersOnHost(host.address, listing)
@@ -116,10 +118,11 @@ function listClustersOnHost(address: string, listing: OcpListing): string[] {
 function listUnreadableOcps({ services }: ClassifiableHost, { cluster, listings }: HostFacts): string[] {
   const ocpNames: string[] = [];
 
-  // The source must report the host's services.
+  // The source (`cluster.ocp`) must report the host's services. If it has not, the list holds a placeholder.
   if (services.some(({ type }) => type === UNREPORTED_SERVICES.type)) ocpNames.push(cluster.ocp);
 
-  // Every other OCP must respond. If it runs a cluster on a host whose address it omits, that might be this host.
+  // Every other OCP must respond, and give the address of each host that runs a cluster. A host without one has the
+  // placeholder `UNREPORTED_ADDRESS`, and might be this host.
   for (const listing of listings) {
     if (listing.ocp === cluster.ocp) continue;
     const isInconclusive =

@@ -46,7 +46,8 @@ export function groupWithStandbys(
   chosen: readonly ClusterSummary[],
   listed: readonly ClusterSummary[],
 ): ClusterGroups {
-  // A standby takes no other cluster along.
+  // A primary takes its standbys along, but a chosen standby moves alone, whatever clusters OCP lists as its
+  // `standbys`.
   const listStandbys = ({ type, standbys }: ClusterSummary) => {
     const keys = type === 'STANDBY' ? [] : standbys.map(getClusterKey);
     // After a failover, two primaries may list each other as standbys. Neither then moves with the other.
@@ -76,9 +77,13 @@ export function partitionByEligibility(
   listed: readonly ClusterSummary[],
   requests: readonly MigrationRequest[],
 ): { eligible: ClusterGroups; ineligible: OmittedMigration[] } {
+  // A cluster that an earlier request has locked cannot join a new one.
   const lockKeys = requests.flatMap(listLockKeys);
+
+  // An OCP may keep listing a cluster that has moved out. There is nothing left to migrate, so it is in neither result.
   const candidates = listed.filter((cluster) => !isMovedOut(cluster));
 
+  // Every candidate counts as chosen, and may also be another one's standby, so the list is passed twice.
   const eligible: ClusterGroups = [];
   const ineligible: OmittedMigration[] = [];
   for (const migration of groupWithStandbys(candidates, candidates)) {
@@ -103,8 +108,8 @@ export function selectFirstBatch(ordered: ClusterGroups): ClusterGroups {
  * Orders migrations: those with the fewest hosts come first, and those that share a host or an OBProxy are
  * adjacent.
  *
- * @param firstKey The key of a cluster whose migration precedes all others. By default, that is the smallest
- * one whose primary has an OBProxy, so that the canary also tests the address that the source retains.
+ * @param firstKey The key of the cluster that the requester has chosen to go first, as the canary. By default, the
+ * canary is the smallest migration whose primary has an OBProxy, or else simply the smallest.
  */
 export function orderMigrations(
   migrations: ClusterGroups,
@@ -116,7 +121,8 @@ export function orderMigrations(
   const smallestFirst = sortByHostCount(migrations, clusterKeysByHost);
 
   // The canary moves to the front. After a primary's move-out, its OBProxies find it through an address that the source
-  // retains, and the canary should test that. The source retains none for a standby, so its OBProxy does not count.
+  // retains, and the default canary should test that. The source retains no address for a standby, so only a primary's
+  // OBProxy counts.
   const servedKeys = clusterKeysByProxy.flat();
   const canary = smallestFirst.find((migration) => {
     if (firstKey !== undefined) return containsAnyCluster(migration, [firstKey]);

@@ -220,8 +220,9 @@ export function isOperationUnobservable(input: TransitionInput): boolean {
       // OCP has started a task, so finding none means that it could be neither read nor inferred from the cluster
       // list.
       if (task === undefined) return true;
-      // A task that can be read is enough, unless it was rolled back. Closing the operation then records where its
-      // cluster is, which only the cluster lists show.
+      // A task that can be read is enough, unless it was rolled back. Moveout then closes the operation and records
+      // where the cluster has ended up. Only the cluster lists show that, so it waits while any of the locations is
+      // unknown.
       return task.kind === 'rolled-back' && hasClusterLocated('unknown')(input);
     case 'succeeded':
       // Only the cluster list can confirm the result.

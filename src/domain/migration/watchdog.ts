@@ -29,8 +29,8 @@ export function isUnderControl(
   migration: MigrationState,
   { task, hosts, locations, areAllInSource }: ClusterObservation,
 ): boolean {
-  // The watchdog alerts if a cluster is unmanaged while nothing happens. A task or a host deletion at work is
-  // progress.
+  // The watchdog alerts if a cluster is unmanaged while nothing happens. Something is happening while a task runs or
+  // rolls back, or while the source is deleting one of the hosts that it must delete before the takeover.
   const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
   const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;
   if (isTaskRunning || isDeletingHost) return true;
@@ -39,6 +39,7 @@ export function isUnderControl(
   // migration that has not started is safe nevertheless, as long as the source lists all of its clusters.
   if (isPending(migration) && areAllInSource === true) return true;
 
+  // Nothing is happening, so every cluster must be known to be managed, no matter by which OCP.
   return migration.clusters.every((key) => {
     const location = locations[key] ?? 'unknown';
     return location !== 'none' && location !== 'unknown';
@@ -63,8 +64,9 @@ export function findIdleSince(
   if (getAgeMs(watchedSince) < GRACE_MS) return undefined;
 
   // The idle time counts from the last progress that this process has seen, `underControlAt`. If it has seen none, as
-  // after a restart, it counts from the last progress in the events, `progressAt`, but at the latest from the start
-  // of the watch. A later event may have been stored long after its cause, and would postpone the alert.
+  // after a restart, it counts from the earlier of `watchedSince` and the last progress in the events, `progressAt`. An
+  // event has the time at which it was stored: if a task succeeded while Moveout was down, its event is written after
+  // the restart, and counting from then would postpone the alert.
   const { progressAt, decidedAt } = migration.history;
   const hasEarlierProgress = progressAt !== undefined && progressAt < watchedSince;
   let idleSince = underControlAt ?? (hasEarlierProgress ? progressAt : watchedSince);
@@ -72,6 +74,7 @@ export function findIdleSince(
   // An operator's decision restarts the count, unless it lies in the future because the clock has been set back.
   if (decidedAt !== undefined && decidedAt > idleSince && getAgeMs(decidedAt) >= 0) idleSince = decidedAt;
 
+  // A delay becomes a stall after the same two minutes. The grace lets that stall, which has its own alert, come first.
   return getAgeMs(idleSince) >= MAX_IDLE_MS + GRACE_MS ? idleSince : undefined;
 }
 

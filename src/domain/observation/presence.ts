@@ -78,7 +78,11 @@ const MANAGED_STATUSES = [
   'DISCONNECTING',
 ];
 
-/** Classifies what an OCP reports about a cluster. A failed or inconclusive read makes the result unknown. */
+/**
+ * Classifies what an OCP reports about a cluster. A failed or inconclusive read makes the result unknown.
+ *
+ * @param source The OCP to read from, here and throughout this file. It need not be the migration's source.
+ */
 export function classifyPresence(
   snapshot: Snapshot,
   source: ReadSource,
@@ -93,12 +97,13 @@ export function classifyPresence(
   });
   if (result.kind === 'known') return result.value;
 
-  // The cluster list may be readable although a later read was not. An entry in it that is not clearly another
-  // cluster's is kept, as a sign that this OCP may have the cluster.
+  // The presence is unknown, but the cluster list may have been readable and only a later read not. An entry that may
+  // be this cluster's is then kept, as a sign that this OCP may have it. `isSameCluster` returns `undefined` if the
+  // entry has too few details to tell, and only `false` rules it out. Entries of moved-out clusters are left out.
   const listedClusters = listManagedClusters([readListing(snapshot, source)]);
   const entry = listedClusters.find((listed) => isSameCluster(cluster, listed) !== false);
 
-  // A failure has a cause only if Moveout detected it itself, in a response that OCP did give.
+  // A failure has a `cause` if OCP did respond and Moveout found the response inconclusive. A failed call has none.
   const { failure } = result;
   const reason = failure.cause === undefined ? 'no-response' : 'unconfirmed';
   return { kind: 'unknown', reason, failure, entry };
@@ -150,10 +155,12 @@ function classifyUnlisted(
   // After a move-out, the list may well be empty, and the hosts may still name the cluster. Neither proves anything.
   if (location === 'released') return absent;
 
-  // A list of other clusters shows that OCP works. It is believed unless the caller has asked for a closer look.
+  // A list of other clusters shows that OCP works, so it is normally believed. A caller that would be surprised by the
+  // absence, for example from the source before the move-out, sets `mayBeHidden` to have the hosts checked too.
   if (!isListEmpty && !mayBeHidden) return absent;
 
-  // An OCP that should have the cluster, but lists neither clusters nor hosts, may be restarting.
+  // An OCP that should have the cluster, but lists neither clusters nor hosts, may be restarting. Any other OCP may
+  // really be empty, as a new target is.
   const { ocp } = source;
   const isExpected = location === 'here';
   const hosts = read(snapshot, { kind: 'hosts', ...source });
@@ -186,8 +193,9 @@ function classifyListed(
 ): Presence {
   const presence = classifyStatus(snapshot, source, entry);
 
-  // Only a claim to manage the cluster is doubted, and only if neither its recorded location nor an open operation in
-  // this OCP explains the entry.
+  // Only a claim to manage the cluster (`managed` or `leaving`) is doubted. An `arriving` cluster or a stale record
+  // makes no such claim. The claim is believed if the cluster's recorded location or an open operation in this OCP
+  // explains it.
   const isEntryExpected = location === 'here' || isOperating;
   if (!isManaging(presence) || isEntryExpected) return presence;
 
@@ -238,7 +246,8 @@ export function findEntry(
   cluster: ClusterSpec,
   knownId?: number,
 ): ClusterSummary | undefined {
-  // The candidates have the cluster's name, and either its OceanBase ID or none that OCP reports.
+  // The candidates have the cluster's name, and either its OceanBase ID or a placeholder, if OCP reports no ID. So in
+  // this function, a candidate whose `obClusterId` differs is one without an ID.
   const key = getClusterKey(cluster);
   const { obClusterId } = cluster;
   const entries = read(snapshot, { kind: 'clusters', ...source });

@@ -22,11 +22,14 @@ export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
   const proxies = listProxiesInSource(context, group);
 
   // If Moveout has already asked, it only polls the source's lists, until the OBProxies have left or
-  // `planProxyDeadline` ends the wait. Waiting for a user is no delay, so an earlier one is cleared.
+  // `planProxyDeadline` gives up. The request records this wait as `proxyWait`, so it takes an event to end it. Waiting
+  // for a user is no delay, so an earlier delay is cleared.
   if (request.proxyWait?.migration === index) {
     if (proxies.length === 0) return store({ type: 'proxies-left' });
     return { waitMs: timeouts.stalledPollMs, memory: { delay: undefined } };
   }
+
+  // No wait is recorded. If no OBProxy has to leave the source, there is nothing to ask for either.
   if (proxies.length === 0) return undefined;
 
   // An OBProxy can be taken over only after all of its clusters, so Moveout asks only if every one of them can follow:
@@ -154,8 +157,8 @@ function planAfterObstacle(
 /** Blocks the first migration of a group that fails its checks; `undefined` if all of them pass. */
 function planGroupChecks(context: PlannerContext, group: ProxyGroup): Plan | undefined {
   for (const index of group.migrations) {
-    // Of the other migrations, only those that have yet to start need the checks.
     const migration = getMigration(context.request, index);
+
     // The migration being planned is about to move out, so it is always checked. Of the others, only those that have
     // yet to start need the checks.
     if (index !== context.index && !isPending(migration)) continue;
@@ -163,8 +166,8 @@ function planGroupChecks(context: PlannerContext, group: ProxyGroup): Plan | und
     const checks = runPreparationChecks({ ...context, index, migration });
     if (checks.kind === 'passed') continue;
 
-    // The failure is stored with the migration that has it, which may not be the one being planned. Otherwise that one
-    // would repeat the checks in its own turn, and if they failed on a wrong password, that could lock the account.
+    // The migration whose check has failed is blocked, even if another one is being planned. If it were not, it would
+    // repeat the checks in its own turn, and repeating a wrong password could lock the account.
     const event = { type: 'stalled', reason: 'blocked', failure: checks.failure } as const;
     return { commands: [{ kind: 'store', events: [event], migration: index }] };
   }

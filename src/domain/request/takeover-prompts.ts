@@ -91,21 +91,27 @@ export function splitPasswords(prompts: readonly PasswordPrompt[]): PasswordProm
   );
 }
 
-/** Lists the password inputs of a recovery action, all of them optional. */
+/**
+ * Lists the password inputs of a recovery action's dialog, in which an operator can replace the `stored` passwords.
+ * All inputs are returned as optional. The caller makes one required if a password that the takeover needs is missing.
+ */
 export function listRecoveryPasswords(clusters: readonly string[], stored: RequestSecrets): PasswordPrompt[] {
-  // Each cluster gets its own input for each account, if the modal has room for that.
+  // `shared` has one input for each account (root@sys and proxyro@sys), which covers all clusters. If the modal has
+  // room, it is split so that each cluster has its own inputs.
   const shared = databaseAccountSchema.options.map((account) => ({ account, clusters, isRequired: false }));
   if (canSplitPasswords(shared)) return splitPasswords(shared);
 
-  // Otherwise, an account has at most one input, whose value replaces the stored password of every cluster that it
-  // covers. So it covers only the clusters that lack one, or else all of them if they share the same one.
+  // Otherwise, an account has at most one input, and what is typed there replaces the stored password of every cluster
+  // that the input covers. If some clusters have no stored password, it covers only those, so that the others keep
+  // theirs.
   return shared.flatMap((prompt) => {
     const passwords = stored[prompt.account] ?? {};
     const clustersWithoutPassword = clusters.filter((key) => passwords[key] === undefined);
     if (clustersWithoutPassword.length > 0) return [{ ...prompt, clusters: clustersWithoutPassword }];
 
-    // The form has no room for this many individual passwords either, so different ones came from the configured
-    // command that looks passwords up. They need no input, because a retry runs that command again.
+    // Every cluster has a stored password. If they are all the same, one input can replace them. If they differ, there
+    // is no input. The request's form had no room for individual passwords either, so they came from the configured
+    // command that looks passwords up, and a retry runs that command again.
     const areAllEqual = uniq(clusters.map((key) => passwords[key])).length === 1;
     return areAllEqual ? [prompt] : [];
   });

@@ -52,7 +52,8 @@ export async function prepareAction(
   // The confirmation names each OCP that cannot rule that out, so that the user can decide to go on without it.
   const unreachableOcps = await findUnreachableOcps(engine, request, kind);
 
-  // An action that leads to a takeover, such as a rollback, also asks for what the receiving OCP needs.
+  // An action that leads to a takeover, such as a rollback, also asks for what the receiving OCP needs: the clusters'
+  // passwords, and the settings for the hosts that it must add. `role` says whether that is the source or the target.
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return { kind: 'allowed', unreachableOcps };
 
@@ -89,9 +90,12 @@ export async function handleAction(
       if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
 
       // An action that ends a migration or a pause is stored together with a check of the clusters, so that a bad
-      // result is known before the next migration starts. A cancellation gets no such check, because its event only
-      // closes the request. It records the doubts about the clusters that have not started instead.
+      // result is known before the next migration starts. `runDueChecks` makes those reads, and returns a function that
+      // turns their results into events. For any other action, it reads nothing, and there are no such events.
       const buildCheckEvents = await runDueChecks(engine, request, decision.events);
+
+      // A cancellation is one of those other actions, because its event only closes the request. But that ends the
+      // observation of the pending migrations, so a cluster that seems to have left the source is marked for checking.
       const checkEvents =
         action.kind === 'cancel' ? markMissingClusters(engine, request) : buildCheckEvents(request);
 

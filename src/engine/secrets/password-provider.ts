@@ -40,10 +40,13 @@ export async function fetchProvidedPasswords(
       // A command that fails throws a PreconditionError. Anything else is a bug.
       if (!(error instanceof PreconditionError)) throw error;
 
-      // Every cluster needs its root@sys password. Only one that may be behind an OBProxy (`proxied`) needs that of
-      // proxyro@sys, so otherwise a failure of the second call is harmless.
-      const needsProxyro = proxied.includes(key) && known['proxyro@sys']?.[key] === undefined;
+      // Every cluster needs its root@sys password from the command. A `known` one is no substitute: with a command, the
+      // form asks for none, and a later call is made only because a stored password is missing or was rejected.
       const lacksRoot = !(key in rootPasswords);
+
+      // Only a cluster that may be behind an OBProxy (`proxied`) needs that of proxyro@sys. A failure of the second
+      // call is harmless for any other cluster, and also if that password is already known.
+      const needsProxyro = proxied.includes(key) && known['proxyro@sys']?.[key] === undefined;
       if (lacksRoot || needsProxyro) missing[key] = { kind: 'failed', failure: error.failure };
     }
   };
