@@ -45,8 +45,8 @@ export function listRemainingHosts(
     // A host that the source no longer lists has been deleted.
     if (listed === undefined) continue;
 
-    // The host is classified again, because it may have gained another service since the approval. An offline one
-    // that the requester left unchecked has `deleteIfOnline`, and may be deleted only if it is back online.
+    // The host is classified again, because it may have gained another service since the approval. `deleteIfOnline`
+    // marks an offline host that the requester left unchecked in the form. It may be deleted only if it is back online.
     const disposition = classifyHost({ ...listed, deleteIfOnline: approved.deleteIfOnline }, facts);
     remaining.push({ cluster, name, id: listed.id, status: toRemainingStatus(listed), disposition });
   }
@@ -76,7 +76,10 @@ export function retainHostsInUse(hosts: readonly RemainingHost[]): MigrationEven
   return { type: 'hosts-retained', hosts: inUse.map(({ name }) => name), reason: { code: 'in-use' } };
 }
 
-/** Builds the event that retains the hosts whose use is unknown; `undefined` if there are none. */
+/**
+ * Builds the event that retains the hosts whose use is unknown, because an OCP that could not be read may run something
+ * on them. Returns `undefined` if there are none.
+ */
 export function retainUnknownHosts(hosts: readonly RemainingHost[]): MigrationEvent | undefined {
   const hostNames: string[] = [];
   const ocpNames: string[] = [];

@@ -14,8 +14,9 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
   const { hostDeletion } = migration;
   switch (event.type) {
     case 'started':
-      // Each start classifies the hosts anew, so the earlier results are dropped. But it looks only at the clusters
-      // in the source, so they are kept if one, such as the standby, has already left.
+      // A migration can start more than once, and each start decides anew which hosts are retained. But a start looks
+      // only at the clusters in the source. So the progress is kept if a cluster, such as the standby, has already
+      // left.
       return mayHaveLeftSource(migration) ? hostDeletion : NO_HOST_DELETION;
     case 'hosts-retained':
       return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
@@ -23,8 +24,9 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
       // A takeover deletes no hosts.
       if (event.intent.kind !== 'move-out') return hostDeletion;
 
-      // The move-out itself deletes hosts, so it counts as the first request for them. Requests from before a
-      // rollback no longer count. `hasOnlyTheseHosts` notes that the source's inventory may be empty afterward.
+      // Deletion requests are counted, to limit how often they are repeated. The move-out itself deletes hosts, so it
+      // is the first request, and any from before a rollback are dropped. `hasOnlyTheseHosts` says that the source has
+      // no other hosts, so that an empty inventory will be plausible afterward.
       const { intent, hostsToDelete = [], hasOnlyTheseHosts } = event;
       const withoutEarlierRequests = resetClusters(hostDeletion, [intent.cluster]);
       return addDeletionRequests(withoutEarlierRequests, { hosts: hostsToDelete, hasOnlyTheseHosts });
@@ -38,14 +40,16 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
       // The call was never sent, so the requests that were just appended for it are removed again.
       return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
     case 'stalled':
-      // A stall on the hosts is normally stored only once. One that merely could not read the inventory is replaced
-      // when the hosts can be seen again, so that cause is remembered.
+      // Remember whether the stall could only say that the inventory was unreadable. Unlike other stalls on the hosts,
+      // it is stored again once the inventory can be read, so that it names the hosts that remain.
       if (event.reason !== 'hosts-not-deleted') return hostDeletion;
       return { ...hostDeletion, wasInventoryUnreadable: event.isInventoryUnreadable };
     case 'hosts-deleted':
-      // The takeover may go ahead. That is provisional if a host is left that may still come back online.
+      // The takeover may go ahead. That is provisional if an offline host is left, which must still be deleted if it
+      // comes back online before the takeover.
       return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
     case 'hosts-reappeared':
+      // The source has had a host or its cluster back, so the takeover waits until the hosts are seen gone again.
       return revokeClearance(hostDeletion, event.clusters);
     case 'recovery-chosen':
       // Some decisions let the takeover go ahead whether or not the hosts are gone.
@@ -82,14 +86,16 @@ function listOverriddenClusters(
 ): string[] {
   const { operation, hostDeletion } = migration;
 
-  // A takeover normally waits until the source confirms that the hosts are gone. If the operator gives up an
-  // operation in an unreachable source, that confirmation cannot come for the operation's cluster.
+  // A takeover normally waits until the source confirms that the hosts are gone. `isOcpAbandoned` means that the
+  // operator goes on without the unreachable OCP of the open operation. If that is the source, the confirmation cannot
+  // come for the operation's cluster.
   if (operation.kind !== 'none') {
     const abandonsSource = isOcpAbandoned && operation.intent.ocp === 'source';
     return abandonsSource ? [operation.intent.cluster] : [];
   }
 
-  // Without an open operation, only Take Over Anyway ends the wait, for every cluster whose hosts were not seen gone.
+  // Take Over Anyway is offered for a stall on the hosts, when no operation is open. It ends the wait for every cluster
+  // that has moved out, and whose hosts were not seen gone.
   if (action !== 'take-over-anyway') return [];
   return listClustersForHostCheck(migration).filter((key) => hostDeletion.cleared[key] !== 'confirmed');
 }

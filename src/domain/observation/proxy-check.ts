@@ -70,7 +70,8 @@ export function checkProxy(
     return proxy.serves.filter((key) => managedKeys.includes(key)).map((key) => ({ ocp: ocpName, key }));
   }).flat();
 
-  // Find out whether the source still has it. That it has once left is remembered even if it returns.
+  // Find out whether the source still has the OBProxy. `hasLeft` stays set even if the OBProxy returns, so that a
+  // second disappearance is not mistaken for the move-out that Moveout asked for.
   const isInSource = deriveIfKnown(() => isProxyInSource(snapshot, source, proxy)) ?? lastCheck?.isInSource;
   if (isInSource === undefined) return undefined;
   const hasLeft = !isInSource || lastCheck?.hasLeft === true;
@@ -78,8 +79,8 @@ export function checkProxy(
   const check = { isInSource, hasLeft, servers, clusters };
   if (!isInNoOcp(check)) return check;
 
-  // It was found nowhere, but an OCP whose OBProxy servers are unknown may have taken it over. The source is left out,
-  // because `isInSource` already answers for it.
+  // The OBProxy was found nowhere, but an OCP whose OBProxy servers are unknown may have taken it over. Such OCPs are
+  // named, so that the messages can say so. The source is left out, because `isInSource` already answers for it.
   const unreadOcps = ocpNames.filter((ocpName) => ocpName !== source && !areServersKnown(snapshot, ocpName));
   return unreadOcps.length === 0 ? check : { ...check, unreadOcps };
 }

@@ -52,14 +52,15 @@ export function locateClusters(context: PlannerContext): ObservationResult {
     // The task to follow, and whether the open operation's OCP lists its cluster, show how far that operation is.
     task: selectTask(migration, locations, tasks),
     isListed: isOperationClusterListed(migration, sourceAndTarget),
-    // A cluster that has just arrived must reach a stable status before the migration ends.
+    // This is set while an OCP is still working on a cluster that it has just taken over, which delays the end.
     busyState: findBusyState(migration, sourceAndTarget),
     // Only with this confirmation may a migration end as `not-migrated`.
     areAllInSource: sourceReports.every(({ presence }) => isManaging(presence)),
     // These two only explain a stall or a result: who else has a cluster, and what an aborted task has left behind.
     thirdOcp: firstElsewhere && { ocp: firstElsewhere.ocp, cluster: firstElsewhere.key },
     leftover: findLeftover(sourceAndTarget),
-    // While someone runs a task in the other OCP, a cluster may be about to move.
+    // Someone may run a task in hz's console while Moveout's task in sh is open, or the reverse. A cluster may then be
+    // about to move, so the observation is marked as unconfirmed, which denies users' actions.
     isUnconfirmed: hasCompetingTask(migration, tasks),
     // Changed sightings, and clusters that have left the source and returned unseen, are stored before the next step.
     unstoredEvents: [...sightingEvents, ...listReturns(migration, sourceAndTarget)],
@@ -88,9 +89,9 @@ function listSoughtClusters(
   { request, migration, isForAction }: PlannerContext,
   reports: readonly PresenceReport[],
 ): readonly ClusterSpec[] {
-  // Normally, a cluster that the source or the target has is not sought elsewhere. But all are sought before a user's
-  // action, and after an operator has continued without a third OCP. That OCP may come back with a cluster, even if the
-  // target has it by then.
+  // Normally, a cluster that the source or the target has is not sought elsewhere. There are two exceptions. Before a
+  // user's action, every OCP is asked, so that the user learns which ones cannot rule out a second manager. And a third
+  // OCP that an operator has continued without may come back with a cluster, even if the target has it by then.
   const { source, target } = request.spec;
   const isThirdOcpDoubted = migration.history.doubtedOcps?.some(
     (ocpName) => ocpName !== source && ocpName !== target,
@@ -157,6 +158,7 @@ export function trackSightings(
   const events: MigrationEvent[] = [];
   if (!isEqual(sightings, storedSightings)) events.push({ type: 'sightings-changed', sightings });
 
+  // If the source has had a cluster back, it may have the cluster's hosts again, so their deletion is checked anew.
   const clustersToRecheck = listClustersToRecheck(context, sightings);
   if (clustersToRecheck.length > 0) events.push({ type: 'hosts-reappeared', clusters: clustersToRecheck });
 

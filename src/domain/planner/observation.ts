@@ -182,7 +182,8 @@ function hasUnexpectedEmptyList(migration: Migration, { task, reports }: Detaile
 function toUnconfirmed(context: PlannerContext, observation: DetailedObservation): DetailedObservation {
   const { clusters, knownLocations } = context.migration;
 
-  // A report is unexpected if it clearly contradicts the recorded location. A third OCP's location is `other`.
+  // A report is unexpected if it clearly contradicts the recorded location. A third OCP's location is `other`. If no
+  // single report does, the OCP of the open operation is named, or else the source.
   const unexpectedReport = observation.reports.find(({ key, role = 'other', presence }) => {
     const isManaged = isManaging(presence);
     const isRecordedHere = knownLocations[key] === role;
@@ -193,7 +194,8 @@ function toUnconfirmed(context: PlannerContext, observation: DetailedObservation
   return {
     ...observation,
     locations: Object.fromEntries(clusters.map((key) => [key, 'unknown' as const])),
-    // This says whether the open operation's OCP lists its cluster, which would confirm that operation.
+    // The table would settle the open operation by whether its OCP lists the cluster, or by a task that may have been
+    // inferred from the same doubtful lists. So both are withheld too.
     isListed: undefined,
     task: undefined,
     isUnconfirmed: true,

@@ -68,16 +68,18 @@ function getExpectation(
   const hasJustMoved = isOperating && operation.kind === 'succeeded' && operation.intent.cluster === key;
   const isExpectedHere = hasJustMoved ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
 
-  // An OCP that should not have the cluster may still have hosts that name it. With `elsewhere`, such a host suggests
-  // that the OCP has the cluster after all. With `released`, it is ignored as a leftover. That is always so in the
-  // source, whose hosts may still name the cluster after its move-out.
+  // An OCP's host list names the clusters that run on each host, so it can reveal a cluster that the cluster list
+  // omits. Where the cluster is not expected, `elsewhere` lets the classifier use that evidence, and `released` makes
+  // it ignore the hosts. The source always gets `released`, because its hosts may still name the cluster after the
+  // move-out.
   const areHostsTrusted = role === 'target' && canTrustTargetHosts(context, readSource, key);
   const locationIfAbsent = areHostsTrusted ? 'elsewhere' : 'released';
 
   return {
     location: isExpectedHere ? 'here' : locationIfAbsent,
     isOperating,
-    // If this OCP should list the cluster but does not, its hosts show whether Moveout's user merely cannot see it.
+    // The cluster list omits what Moveout's OCP user may not see, so the hosts are asked if a cluster is missing where
+    // it should be. Besides the recorded location, that covers an accepted takeover, and the target during a stall.
     mayBeHidden: shouldListCluster(migration, key, role),
     // The ID that Moveout's takeover has returned identifies the cluster in the target, even before its entry is
     // complete. In the source, the cluster is recognized by the servers that the spec names.
@@ -97,8 +99,8 @@ function canTrustTargetHosts(
 ): boolean {
   const { operation, history, stallReason, destination } = migration;
 
-  // A takeover task in the target may have put the cluster there, so the hosts count unless it is known to be rolled
-  // back.
+  // A takeover task in the target may have put the cluster there. So the hosts count, even if that task is unreadable,
+  // unless it is known to be rolled back.
   if (operation.kind === 'task' && operation.intent.ocp === 'target') {
     const task = deriveIfKnown(() => read(snapshot, { kind: 'task', ...target, id: operation.id }));
     return task?.state !== 'rolled-back';
@@ -135,6 +137,7 @@ export function askThirdOcps(
   const reportsByOcp = readEach(thirdOcpNames, (ocpName) => {
     const readSource = toReadSource(context, ocpName, { isRequired: false });
     return readEach(clusterSpecs, (clusterSpec) => {
+      // `elsewhere` tells the classifier that Moveout has no reason to expect the cluster in this OCP.
       const presence = classifyPresence(snapshot, readSource, clusterSpec, { location: 'elsewhere' });
       return { ocp: ocpName, key: getClusterKey(clusterSpec), presence };
     });
@@ -150,8 +153,10 @@ export function resolveReports(
 ): ClusterLocation {
   const clusterReports = reports.filter((report) => report.key === key);
 
-  // If the source or the target shows an inconclusive trace of the cluster, it may manage it. Continuing without that
-  // OCP could give the cluster a second manager, so the location is unknown unless an operator has waived the OCP.
+  // An OCP whose presence is unknown may still show a sign of the cluster (`mayHaveCluster`), such as an entry with an
+  // undocumented status. Continuing without that OCP could give the cluster a second manager, so the location is
+  // unknown unless an operator has waived the OCP. A third OCP has no `role`. Its signs are tracked as sightings
+  // instead.
   const isDoubtful = ({ ocp, role, presence }: PresenceReport) =>
     role !== undefined &&
     presence.kind === 'unknown' &&
@@ -160,7 +165,7 @@ export function resolveReports(
   if (clusterReports.some(isDoubtful)) return 'unknown';
 
   function isManagedBy(role: OcpRole): boolean | undefined {
-    // A request without a target has no report for that role, which counts as not managing the cluster.
+    // `undefined` means unknown. A request without a target has no report for that role, which counts as `false`.
     const report = clusterReports.find((candidate) => candidate.role === role);
     return report !== undefined && isManaging(report.presence);
   }
@@ -170,12 +175,13 @@ export function resolveReports(
   const isSourceLagging =
     hasJustMovedOut(migration, key) && isOperationClusterListed(migration, clusterReports) === true;
 
-  // A third OCP, whose report has no role, does not count if the request has no target, because a takeover elsewhere is
-  // then intended.
+  // A third OCP that manages the cluster makes the location `other`. That does not apply if the destination is `none`,
+  // because a request without a target intends a takeover elsewhere.
   const isInThirdOcp = clusterReports.some(
     ({ role, presence }) => role === undefined && isManaging(presence),
   );
 
+  // `resolveLocation` decides whether an unknown answer matters. It ignores that of an OCP that is not required.
   return resolveLocation(migration, key, {
     source: isSourceLagging ? undefined : isManagedBy('source'),
     target: isManagedBy('target'),
@@ -205,8 +211,8 @@ export function isOperationClusterListed(
   const presence = reports.find((report) => report.key === cluster && report.role === role)?.presence;
   if (presence === undefined) return undefined;
 
-  // If the OCP does not manage the cluster, or that is unknown, this is the answer. One that does always has an entry,
-  // so that test only narrows the type.
+  // The answer is `false` if the OCP does not manage the cluster, and `undefined` if that is unknown. A managed cluster
+  // always has an entry, so the test of `entry` only narrows the type.
   const isManaged = isManaging(presence);
   if (!isManaged || presence.entry === undefined) return isManaged;
 
@@ -237,8 +243,8 @@ export function explainDoubts(
   reports: readonly PresenceReport[],
   contested: readonly PresenceReport[],
 ): { readonly inconclusiveOcps: string[]; readonly explanation: Failure | undefined } {
-  // The OCPs that hold up the migration come first: the contested ones, and then those that must respond. Any other,
-  // such as one that has released the cluster, may simply have been decommissioned.
+  // Only the first report is explained, so the OCPs that hold up the migration come first: the contested ones, and then
+  // the required ones. The rest come last, because an OCP that has released the cluster may simply be decommissioned.
   const isRequired = ({ role }: PresenceReport) => role !== undefined && isOcpRequired(migration, role);
   const unknownReports = reports.filter(({ presence }) => presence.kind === 'unknown');
   const doubtfulReports = [...contested, ...sortBy(unknownReports, (report) => (isRequired(report) ? 0 : 1))];
@@ -290,7 +296,8 @@ function describeStatus({ ocp, key, presence }: PresenceReport): Failure {
 
 /** Describes what an aborted task has left behind in an OCP, so that the migration's result can mention it. */
 export function findLeftover(reports: readonly PresenceReport[]): Failure | undefined {
-  // After an aborted move-out, the OCP still manages the cluster, but keeps showing it as moving out.
+  // After an aborted move-out, the OCP still manages the cluster, but keeps showing it as moving out. A move-out that
+  // is running or has only failed does not match, because its presence is `leaving`.
   const aborted = reports.find(
     ({ presence }) => presence.kind === 'managed' && presence.entry.status === 'MOVINGOUT',
   );
@@ -298,7 +305,8 @@ export function findLeftover(reports: readonly PresenceReport[]): Failure | unde
     return { cause: { code: 'move-out-aborted', ocp: aborted.ocp, cluster: aborted.key } };
   }
 
-  // After an aborted takeover, the OCP keeps a record of a cluster that it does not manage.
+  // After an aborted takeover, the OCP keeps a record of a cluster that it does not manage. This presence always means
+  // a Taking Over entry. `proxies` is empty, because OBProxies rely only on Moved Out entries.
   const stale = reports.find(({ presence }) => presence.kind === 'stale-record');
   if (stale === undefined) return undefined;
   return {
@@ -318,7 +326,7 @@ export function listReturns(
   const events: MigrationEvent[] = [];
   for (const { key, role, presence } of reports) {
     if (role !== 'source' || presence.kind !== 'managed') continue;
-    // A cluster that is already known to have left the source at some time (`departed`) needs no event.
+    // The event only adds the cluster to `departed`, the clusters that have ever left the source, so it is needed once.
     if (history.departed.includes(key)) continue;
 
     const approvedId = getClusterSpec({ clusterSpecs }, key).id;

@@ -29,11 +29,12 @@ export function createClusterSpec(
 ): ClusterSpec {
   const { cluster } = facts;
 
-  // Decide what happens to each host. It is deletable if nothing else is known or suspected to run on it, and is deleted
-  // if the requester has also checked it. `isOffline` is a stored flag, and those are never `false`.
+  // Decide what happens to each host. It is deletable if nothing else is known or suspected to run on it, and is
+  // deleted if the requester has also checked it.
   const hostsToDelete: HostRef[] = [];
   const retainedHosts: HostRef[] = [];
   for (const host of sortHosts(cluster)) {
+    // The spec is stored, and a stored flag is either `true` or absent.
     const hostRef: HostRef = { ...host, isOffline: isOffline(host) ? true : undefined };
     const disposition = classifyHost(host, facts);
     const isDeletable = disposition.kind === 'delete';
@@ -45,9 +46,10 @@ export function createClusterSpec(
       // must cover an unchecked offline host too, in case it comes back.
       retainedHosts.push({ ...hostRef, deleteIfOnline: true });
     } else if (disposition.kind === 'unknown') {
-      // An OCP has left open what else runs on it. The flag tells it from a host that is known to be in use.
+      // An unreadable OCP may run something else on the host. The flag tells it from a host that is known to be in use.
       retainedHosts.push({ ...hostRef, isUseUnknown: true });
     } else {
+      // The host is in use, or is unchecked in a request without a target. With one, no online host can be unchecked.
       retainedHosts.push(hostRef);
     }
   }

@@ -25,9 +25,9 @@ export async function assessOcp(engine: EngineContext, client: OcpClient): Promi
   const endedRequests = await requestStore.listEnded(Number.POSITIVE_INFINITY);
   const allRequests = [...activeRequests, ...endedRequests];
 
-  // Read every OCP's clusters, and this one's other resources. Each OCP gets as much time as in a migration,
-  // because without its list, the clusters that it took over would seem lost. Another OCP's listing may still be
-  // unreadable, but this one's list is essential, so `read` throws if it has failed.
+  // Read every OCP's clusters, and this OCP's hosts, OBProxies and arbitration services. The reads get no short
+  // timeout, because without an OCP's list, the clusters that it took over would seem lost. `readListing` tolerates a
+  // failed read of another OCP. This OCP's own list is essential, so `read` throws if it has failed.
   const allOcps = engine.ocps.map(({ name }) => ({ ocp: name }));
   const readLists = (snapshot: Snapshot) => ({
     listings: readEach(allOcps, (ocp) => readListing(snapshot, ocp)),
@@ -38,11 +38,13 @@ export async function assessOcp(engine: EngineContext, client: OcpClient): Promi
     client.fetchResources(),
   ]);
 
-  // Work out what this OCP still manages. An unfinished takeover in its list is only a stale record if another OCP has
-  // that cluster with a stable status. The clusters of ended requests just tell which cluster an idle host belonged
-  // to. Their status is blanked, because a spec's is out of date and must not suggest that another OCP manages them.
+  // An unfinished takeover in this OCP's list is just a stale record if another OCP has that cluster with a stable
+  // status. So the other OCPs' clusters are needed to work out what this one still manages.
   const managedClusters = listManagedClusters(listings);
   const clustersElsewhere = managedClusters.filter((cluster) => cluster.ocp !== ocpName);
+
+  // The clusters of ended requests are added only to tell which cluster an idle host belonged to. Their status is
+  // blanked, because a spec's old `RUNNING` would pass for such a stable status in another OCP.
   const formerClusters = endedRequests
     .flatMap(({ spec }) => spec.migrations.flat())
     .map((cluster) => ({ ...cluster, addresses: listServerAddresses(cluster), status: '' }));
@@ -68,6 +70,8 @@ export async function assessOcp(engine: EngineContext, client: OcpClient): Promi
     hasSkippedRecords: requestStore.hasSkippedActive() || requestStore.hasSkippedArchived(),
     eligibleKeys,
   };
+
+  // The progress says how many of this OCP's clusters have been migrated. It is only shown, and decides nothing.
   const progress = countRetirementProgress(ocpName, allRequests, listings);
   return { ...facts, progress, listings, verdict: assessDecommission(facts) };
 }

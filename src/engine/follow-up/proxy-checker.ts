@@ -33,11 +33,12 @@ export async function checkProxies(
   // All OBProxies are checked on one snapshot, so that each OCP's lists are read only once.
   const readings = await evaluate(engine, (snapshot) =>
     readEach(subjects, (subject) => {
-      // For an OCP that cannot be read, a check keeps the last result. It is `undefined` if the source cannot be read
-      // and there is no such result.
+      // For an OCP that cannot be read, `checkProxy` repeats the last result. It returns `undefined` if the source
+      // cannot be read and there is no last result.
       const check = checkProxy(snapshot, ocpNames, subject);
 
-      // The check thus hides a failure of the source, which shows here as `undefined`.
+      // A repeated result looks like a fresh one, so ask separately whether the source has answered. `isInSource` is
+      // `undefined` if it has not.
       const isInSource = deriveIfKnown(() => isProxyInSource(snapshot, subject.source, subject.proxy));
 
       // A source that was removed from the settings will never answer, so its silence is no reason to ask again.
@@ -73,22 +74,23 @@ function mustRepeatCheck(
   request: MigrationRequest,
   { name, requestedClusters }: ProxySpec,
 ): boolean {
-  // It is already known to have left.
+  // The stored check already says that the OBProxy has left, so no departure can be missed.
   if (request.proxyChecks[name]?.isInSource === false) return false;
 
   // This follow-up says that a cluster has left while its OBProxy is still in the source. A user who closes it has
   // given the OBProxy up, perhaps together with the source.
   if (includesFollowUp(request.closedFollowUps, { kind: 'obproxy-left-behind', proxy: name })) return false;
 
-  // A doubt from the last check remains until a read succeeds: that check had to be repeated too (`unread`), or it
-  // found the OBProxy in no OCP and awaits a second read (`missingSince`).
+  // A doubt from the previous check remains until a read succeeds. Either that check had to be repeated too (`unread`),
+  // or it found the OBProxy in no OCP and awaits a second read (`missingSince`).
   const memory = proxyMemories.get(request.id);
   if (memory?.unread.includes(name) || memory?.missingSince.has(name)) return true;
 
-  // The last check ran after the request's end, and left no such doubt.
+  // The previous check ran after the request's end and left no doubt, so it has seen whatever the migrations caused.
   if (memory?.stage === 'ended') return false;
 
-  // It may have left if Moveout has asked for its move-out, or if one of its clusters has left.
+  // Otherwise, the OBProxy may have left if Moveout has asked a user to move it out, or if one of its clusters has
+  // left.
   const departedKeys = request.migrations.flatMap(({ history }) => history.departed);
   const hasClusterLeft = requestedClusters.some((key) => departedKeys.includes(key));
   return request.requestedProxies.includes(name) || hasClusterLeft;
@@ -104,8 +106,8 @@ export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRe
   const memory = engine.proxyMemories.get(request.id);
   if (memory?.stage !== getStage(request) || memory.unstoredChecks !== undefined) return 0;
 
-  // An open request polls its OBProxies. An ended one does so only while one may move soon or is in doubt: its
-  // disappearance awaits a second read, or the source could not be read.
+  // A request polls its OBProxies until it ends. After that, it does so only while an OBProxy may move soon or is in
+  // doubt: its disappearance awaits a second read (`missingSince`), or the source could not be read (`unread`).
   const isInDoubt = memory.missingSince.size > 0 || memory.unread.length > 0;
   const isUrgent = isInDoubt || watched.some((proxy) => mayMoveSoon(request, proxy));
   if (hasEnded(request) && !isUrgent) return undefined;

@@ -23,7 +23,7 @@ import { loadRequestSecrets } from '../secrets/request-secrets.ts';
  * Reads what an OCP needs in order to take these clusters over. Clusters in the result are keys
  * (`name:obClusterId`).
  *
- * @param proxied The clusters to treat as proxied, even if no OBProxy is linked.
+ * @param proxied The keys of clusters that are assumed to have an OBProxy, even if the source links none to them.
  */
 async function fetchTakeoverRequirements(
   { requestStore }: Pick<EngineContext, 'requestStore'>,
@@ -36,9 +36,10 @@ async function fetchTakeoverRequirements(
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
   const newHosts = difference(uniq(hosts.map(({ address }) => address)), knownHosts);
 
-  // A takeover without the proxyro password might reset it and lock an OBProxy out, so a primary that one serves
-  // (a proxied one) needs that password. The requests are asked as well as the cluster's links, because the source
-  // forgets the links of an OBProxy that has moved out, but the request that recorded it does not.
+  // OBProxies log in to a cluster as proxyro, and a takeover without that password might reset it and lock them out. So
+  // the password is required for a "proxied" primary, which an OBProxy serves. For an "unlinked" primary, the requester
+  // may confirm instead that there is no OBProxy. The source forgets the links of an OBProxy that has moved out, so the
+  // active requests, which have recorded their OBProxies, are searched too.
   const requests = await requestStore.listActive();
   const proxiedKeys = [...proxied, ...requests.flatMap(listProxiedClusters)];
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
@@ -48,7 +49,8 @@ async function fetchTakeoverRequirements(
     return proxiedKeys.includes(getClusterKey(cluster)) || linkedProxies.length > 0;
   });
 
-  // The OCP looks like a new installation if it lists at most one cluster, which may be its own metadata cluster.
+  // The approvers are warned if the target looks like a new installation, which may have no alert channels yet. It does
+  // if it lists at most one cluster, which may be its own metadata cluster.
   const isOcpEmpty = (await client.listClusters()).length < 2;
 
   return {
@@ -82,8 +84,9 @@ export async function fetchTargetRequirements(
   const provided = await findProvidedProxyroPasswords(engine, clusters);
   const requirements = await fetchTakeoverRequirements(engine, client, clusters, provided);
 
-  // With a password command, the form asks for no root password, and only for the proxyro passwords that it lacks.
-  // Those are optional here. The form makes them required for the proxied clusters.
+  // The password command is a configured program that looks passwords up. With it, the form asks for no root password,
+  // and only for the proxyro passwords that the command did not return. The proxyro input starts as optional, and the
+  // form makes it required if it covers a proxied cluster.
   const { clusters: keys } = requirements;
   const passwords: PasswordPrompt[] = [
     { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
@@ -107,8 +110,8 @@ export async function fetchRecoveryPrompts(
   const { clusters, proxied } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
 
-  // Every cluster needs its root password. It needs that of proxyro if it is proxied, or if its migration's most
-  // recent stall was that this OCP found that password wrong or missing.
+  // Every cluster needs its root password. The proxyro password is needed if the cluster may have an OBProxy
+  // (`proxied`), or if this OCP has demanded it: the migration's latest stall says that it was wrong or missing.
   const demanded = migrations
     .filter(
       ({ history: { stall } }) =>
