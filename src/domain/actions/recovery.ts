@@ -41,6 +41,7 @@ export function listRecoveryActions(
   const currentLocations = { ...knownLocations, ...Object.fromEntries(observed) };
 
   // A cluster in both OCPs must be fixed in a console. So must one in a third OCP, which a takeover would compete with.
+  // The recorded locations do not show that both OCPs have a cluster, so the stall's reason is tested too.
   const isInBothOrThirdOcp = clusters.some(
     (key) => currentLocations[key] === 'both' || currentLocations[key] === 'other',
   );
@@ -52,6 +53,7 @@ export function listRecoveryActions(
   const areAllInSource = clusters.every((key) => currentLocations[key] === 'source');
   if (migration.operation.kind === 'none' && hadLeft && areAllInSource) return [];
 
+  // The operator can try the same step again, return the clusters to the source, or send them on as approved.
   const actions: RecoveryAction[] = [];
   if (canRepeatStep(migration, currentLocations)) actions.push(RETRY_BY_STALL[stallReason] ?? 'retry');
   if (canRollBack(migration, currentLocations)) actions.push('roll-back');
@@ -132,6 +134,9 @@ export interface UpcomingTakeover {
 /**
  * Finds the takeover that an action leads to, if the user may have to enter credentials for it again.
  *
+ * The action's dialog then asks for what the receiving OCP needs, and lets the operator replace the stored passwords.
+ * For Roll Back, for example, that OCP is the source.
+ *
  * @returns `undefined` if no input can be needed.
  */
 export function findTakeoverNeedingInput(
@@ -149,7 +154,7 @@ export function findTakeoverNeedingInput(
 
   // Only a new takeover call carries credentials. It follows a change of destination, a resend, or a retry without a
   // task, provided that an OCP is to take over at all. A failed task is retried inside OCP, without passwords. Take
-  // Over Anyway needs no input either, because no password has been rejected.
+  // Over Anyway only ends the wait for the hosts, so the takeover goes ahead with the credentials already stored.
   const retriesWithNewCall = kind === 'retry' && migration.operation.kind !== 'task';
   const startsTakeover = choosesDestination(kind) || kind === 'resend' || retriesWithNewCall;
   const destination = getRecoveryDestination(migration, kind);

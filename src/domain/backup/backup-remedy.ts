@@ -30,17 +30,21 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
     case 'unneeded':
     case 'unsent':
     case 'held-back':
+      // The cluster's strategy is `unneeded` if every tenant has its own. It is `held-back` while Moveout is still
+      // trying to create a tenant's strategy, and that one then has the remedy.
       return undefined;
     case 'not-ready':
     case 'rejected':
     case 'unlisted':
-      // Moveout's attempt has left nothing that OCP lists, so the strategy can be sent again.
+      // OCP was not ready for the strategy, has rejected it, or has accepted it without listing it. In each case OCP
+      // lists nothing, so the strategy can be sent again.
       return 'retry-backups';
     case 'task-failed':
       // Moveout never sends a strategy that OCP lists. If the failed task has left one, only that task can finish it.
       // If it has left none, the strategy can be sent again.
       return state.isListed ? 'retry-task' : 'retry-backups';
     case 'task-running':
+      // OCP is still setting it up.
       return 'await-task';
     case 'manual':
       // Only the console can create it, for example because OCP has masked its storage key.
@@ -52,6 +56,7 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
       // Moveout cannot tell whether it is missing, so someone must look in the console.
       return 'check-strategy';
     case 'no-response':
+      // The OCP did not respond when Moveout read the strategies.
       return 'check-ocp';
   }
 }

@@ -51,12 +51,14 @@ export function listRemainingResources(
   { proxies, arbitration = [], hosts }: OcpResources,
   formerClusters: readonly FormerCluster[] = [],
 ): RemainingResources {
-  // The list also has entries of clusters that the OCP does not manage: Moved Out records, and stale ones.
+  // The list also has entries of clusters that the OCP does not manage: Moved Out records, and stale ones. An entry is
+  // stale if its takeover here is unfinished while another OCP manages the cluster.
   const isStale = (entry: ClusterSummary) => isStaleRecord(entry, formerClusters);
   const clusters = listed.filter((entry) => !isMovedOut(entry) && !isStale(entry));
   const staleRecords = listed.filter(isStale).map(getClusterKey);
 
-  // The hosts report what runs on them, which reveals clusters and OBProxies that are missing from the lists.
+  // The hosts report what runs on them, which reveals clusters and OBProxies that are missing from the lists. They name
+  // a cluster by its key, such as `payments:1`.
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
   const hostedNames = hosts
     .flatMap(({ services }) => services.filter(isClusterOrProxy))
@@ -90,7 +92,7 @@ interface ClusterInRequest {
 /**
  * Finds the clusters that were to leave an OCP, and are not in exactly one OCP now although no request watches them.
  *
- * @param listed The clusters of all OCPs that have responded.
+ * @param listed The clusters of all OCPs that have responded, without their Moved Out records.
  */
 export function findStrayClusters(
   ocpName: string,

@@ -93,7 +93,7 @@ export function isOcpRequired(
  * Derives a cluster's location from which OCPs list it.
  *
  * @param presence Whether each OCP lists the cluster, or `undefined` if that is unknown. `other` stands for
- * any configured OCP outside the request.
+ * any configured OCP outside the request, and is true if one of them manages the cluster.
  */
 export function resolveLocation(
   migration: MigrationState,
@@ -115,16 +115,17 @@ export function resolveLocation(
   const mayStillBeInBoth = migration.stallReason === 'managed-twice' && isInSource === undefined;
   if (isInTarget && !mayStillBeInBoth) return 'target';
 
-  // Otherwise, a silent OCP may have the cluster, which makes the location unknown. The exception is a cluster that
-  // is gone from the OCP that had it: if someone moves `payments` out of OCP hz while OCP sh is down, users must
-  // still be told that it may be unmanaged. A return from a third OCP to the source carries no such danger, so it is
-  // no exception.
+  // Otherwise, a silent OCP may have the cluster, which makes the location unknown. The exception is a cluster that is
+  // gone from the OCP that had it: if someone moves `payments` out of OCP hz while OCP sh is down, users must still be
+  // told that it may be unmanaged. The same goes for a cluster that has left a third OCP, unless the source now lists
+  // it, in which case it is not unmanaged.
   const knownLocation = migration.knownLocations[cluster];
   const hasLeftSource = knownLocation === 'source' && presence.source === false;
   const hasLeftThirdOcp = knownLocation === 'other' && !isInThirdOcp && !presence.source;
   const isAnyOcpSilent = isInSource === undefined || isInTarget === undefined;
   if (isAnyOcpSilent && !hasLeftSource && !hasLeftThirdOcp) return 'unknown';
 
+  // A third OCP is the location only if neither the source nor the target lists the cluster.
   if (isInSource) return 'source';
   return isInThirdOcp ? 'other' : 'none';
 }
@@ -158,7 +159,8 @@ export function listSurprises(
   }
 
   // An operation's result is normally shown by its task. It is a surprise too if it rests on the cluster list alone:
-  // because the task is unreadable and its state was inferred from the list, or because no task was ever found.
+  // because the task is unreadable and its state was inferred from the list, or because no task was ever found. The key
+  // is then that result, `succeeded` or `rolled-back`.
   if (task?.isInferred) {
     surprises.push(task.kind);
   } else if (
@@ -177,8 +179,10 @@ function getIntendedLocation({ kind, ocp: role }: Operation): ClusterLocation {
 }
 
 /**
- * Whether an OCP is expected to list a cluster. If it does not, its host list shows whether Moveout's account
- * merely lacks permission to see the cluster.
+ * Whether there is reason to think that an OCP has a cluster, so that a cluster list without it needs a closer look.
+ *
+ * OCP omits a cluster that Moveout's account lacks permission to see. If this returns true and the cluster is not
+ * listed, the caller also reads the OCP's hosts, which still name such a hidden cluster.
  */
 export function shouldListCluster(
   { knownLocations, operation, stallReason }: MigrationState,
@@ -195,7 +199,7 @@ export function shouldListCluster(
     if (operation.kind !== 'sent') return true;
   }
 
-  // During a stall, someone may take the cluster over in the target's console.
+  // During a stall, someone may take the cluster over in the target's console, where it could be hidden from Moveout.
   if (stallReason !== undefined && role === 'target') return true;
 
   // Otherwise, the cluster is expected where the events last recorded it.

@@ -71,8 +71,8 @@ export function checkCluster(
   const lastCheck = request.checks[getClusterKey(clusterSpec)];
   const expectedOcps = listExpectedOcps(subject);
 
-  // Ask every OCP whether it manages the cluster. An unknown location is worth a result only if the answers that did
-  // arrive prove the last one wrong.
+  // Ask every OCP whether it manages the cluster. If an answer that matters is missing, the location is unknown. That
+  // replaces the last check's result only if the other answers show that the cluster has moved.
   const answers = readEach(sources, (source) => readAnswer(snapshot, source, subject, expectedOcps));
   const whereabouts = combineAnswers(answers, expectedOcps);
   const { managers, entry, hasMoved } = whereabouts;
@@ -137,7 +137,9 @@ function readAnswer(
 ): OcpAnswer {
   const ocpName = source.ocp;
 
-  // Tell the classifier what to expect. If the migration's source should no longer have the cluster, it has released it.
+  // The classifier doubts what it does not expect: an empty list where the cluster should be (`here`), or an entry
+  // anywhere else. A source that should no longer have the cluster is a special case (`released`), because its hosts
+  // may still name the cluster, which then proves nothing.
   let location: Expectation['location'] = 'elsewhere';
   if (expectedOcps.includes(ocpName)) location = 'here';
   else if (ocpName === request.spec.source) location = 'released';
@@ -152,6 +154,7 @@ function readAnswer(
   // does not apply if it shows any sign of the cluster, such as an entry with an unclear status.
   if (location === 'released' && !mayHaveCluster(presence)) return { ocpName, presence, isManaged: false };
 
+  // Otherwise the presence decides. A cluster is managed until its move-out has finished, and not while it is arriving.
   return { ocpName, presence, isManaged: isManaging(presence) };
 }
 
@@ -226,13 +229,15 @@ function checkEntry(
   entry: ClusterSummary,
   lastCheck: ClusterCheck | undefined,
 ): EntryCheck {
-  // Start from what the migration has stored about each strategy, and add what the last check found. If that check
-  // could not read a strategy, it must not hide what was stored, such as a task that is still running.
+  // A strategy's new state depends on its last one, which may name a setup task to ask about, or say that it is done.
+  // Start from what the migration has stored, and overwrite it with what the last check found. If that check could not
+  // read a strategy, it must not hide what was stored, such as a task that is still running.
   const lastStates = { ...getRecordedStates(history.backupSetups[getClusterKey(clusterSpec)], entry) };
   for (const [scope, state] of Object.entries(lastCheck?.backups ?? {})) {
     if (getVerdict(state) !== 'backups-unknown') lastStates[scope] = state;
   }
 
+  // The strategies to look for are those that the cluster had before its move-out.
   const strategies = listPreviousStrategies(history, clusterSpec);
   return { clusterId: entry.id, ...checkBackups(snapshot, { entry, strategies, lastStates }, lastCheck) };
 }

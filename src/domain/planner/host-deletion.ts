@@ -39,7 +39,7 @@ export function observeHosts(
   const clusterKeys = listClustersForHostCheck(migration);
   if (clusterKeys.length === 0) return { hostWait: memory.hostWait };
 
-  // If no host was approved for deletion, the source need not respond.
+  // If no host was approved for deletion, there is nothing to wait for or to time, and the source need not respond.
   const clusterSpecs = clusterKeys.map((key) => getClusterSpec(migration, key));
   if (clusterSpecs.flatMap(listApprovedHosts).length === 0) return { hosts: { remaining: [] } };
 
@@ -49,8 +49,9 @@ export function observeHosts(
   const failure = result.kind === 'failed' ? { ...result.failure, ocp: request.spec.source } : undefined;
   const remaining = readRemainingHosts(context, clusterSpecs, inventory);
 
-  // Time the wait for the hosts that block, which are those that are neither offline nor retained. The number of
-  // deletion requests is part of the timer's condition, so each request restarts it.
+  // Time the wait for the hosts that block: all remaining ones, except those that are offline or turn out to be
+  // retained, for example because they run something else. The timer restarts whenever its condition changes. The
+  // number of deletion requests is part of that condition, so each request restarts it.
   let hostWait: Timer | undefined;
   let waitedMs = 0;
   if (remaining.some(isBlockingHost)) {
@@ -59,7 +60,8 @@ export function observeHosts(
     waitedMs = snapshot.startedAt - hostWait.since;
   }
 
-  // The table repeats the deletion request after a short wait, and gives up on the hosts after a long one.
+  // The transition table repeats the deletion request after a short wait, and gives up on the hosts after a long one.
+  // `isOverdue` can also count the time that the migration had waited before Moveout restarted.
   const hosts = {
     remaining,
     isRepeatDue: waitedMs >= timeouts.hostDeletionRepeatMs,
@@ -98,7 +100,8 @@ function readRemainingHosts(
     .map((ocpName) => toReadSource(context, ocpName, { isRequired: false }));
   const listings = readListingsWithHosts(snapshot, otherOcps);
 
-  // An unreadable target holds up the deletion, but an unreadable third OCP does not. The cluster would otherwise stay
+  // An OCP in `listings` that is unreadable makes it unknown whether a host is in use, which holds up its deletion.
+  // That is accepted for the target, but an unreadable third OCP is left out. The cluster would otherwise stay
   // unmanaged because of an OCP that has no part in the migration.
   return classifyHosts(omitUnreadableThirdOcps(listings, target));
 }
@@ -145,9 +148,11 @@ function readInventory(
   if (inconclusiveOcps?.includes(source)) throw new UnknownFactError(explanation);
   const hosts = read(snapshot, { kind: 'hosts', ocp: source });
 
-  // An empty cluster list is no such confirmation while a host that is not offline still runs the cluster. This doubt
-  // does not apply to a `confirmed` cluster, whose hosts were already seen gone. Such a cluster is taken over even if
-  // the inventory is unknown, so throwing would not stop it, and would only hide that one of its hosts is back.
+  // A source that lists no clusters at all may only be restarting. So its empty list does not confirm the release while
+  // a host that is not offline still runs the cluster.
+  // This doubt does not apply to a cluster that is cleared as `confirmed`: an earlier read showed that its hosts were
+  // gone, and it is checked again only in case one has come back. Its takeover goes ahead even if the inventory is
+  // unknown, so throwing would not stop it, and would only hide the returned host.
   const awaitedKeys = listClustersForHostCheck(migration).filter(
     (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
   );

@@ -39,15 +39,17 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
   }
   const { checkedClusters } = checks;
 
-  // The migration starts when they pass for the first time.
+  // The migration starts when they pass for the first time. The event fixes the order of the move-outs, because primary
+  // and standby may have switched since the approval.
   if (migration.history.startedAt === undefined) {
     return store({ type: 'started', clusters: orderStandbysFirst(migration, checkedClusters) });
   }
 
-  // The remaining hosts are those that were approved for deletion, are still in the source, and are not recorded as
-  // retained yet. Such a host is retained, which means not deleted, if it runs something else, or if its use is unknown
-  // because an OCP is unreachable. The latter happens only without a target: with one, the preflight checks have waited
-  // for that OCP. Once a retention is stored, the next call no longer lists its hosts.
+  // Some hosts that were approved for deletion may have to be retained, which means left in the source: those that now
+  // run something else, and those whose use is unknown because an OCP is unreachable. The use can be unknown only in a
+  // request without a target, because with a target the preflight checks have waited for that OCP.
+  // Each of the two reasons is stored as its own event. `listRemainingHosts` omits the hosts that are recorded as
+  // retained, so the next call gets further.
   const hosts = checkedClusters.flatMap(({ clusterSpec, facts }) =>
     listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
   );
@@ -88,7 +90,8 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   // about any other stall.
   if (stallReason !== 'blocked' && stallReason !== 'rejected') return undefined;
 
-  // An operator decides once a cluster has left, and also after a failed login, whose repetition could lock the account.
+  // An operator decides once a cluster may have left. The same goes if OCP has tried a wrong database password, because
+  // each further precheck would try it again and could lock the account.
   if (mayHaveLeftSource(migration) || isFailedLogin(previousFailure)) return undefined;
 
   // Until the next check is due, the migration is only observed. The first such poll starts the timer.
@@ -101,6 +104,8 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   const checks = deriveIfKnown(() => runPreparationChecks(context));
   const restartTimer = { waitMs: timeouts.stalledPollMs, memory: { recheckTimerStartedAt: monotonicMs } };
   if (checks === undefined) return restartTimer;
+
+  // Nothing blocks the migration anymore, so its stall ends, and the preparation begins again.
   if (checks.kind === 'passed') return planNewAttempt();
 
   // The same blocker is not reported twice. But a failed login is always recorded, because that stops these checks.
@@ -129,7 +134,7 @@ type PreparationChecks =
   | { readonly kind: 'blocked'; readonly failure: Failure };
 
 /**
- * Checks each cluster that is still in the source. User permissions are not checked again.
+ * Runs the preflight checks and the target's precheck for each cluster that is still in the source.
  *
  * @throws {UnknownFactError} If the checks need something that cannot be read.
  */
@@ -164,7 +169,8 @@ export function runPreparationChecks(context: PlannerContext): PreparationChecks
 function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedCluster): Failure | undefined {
   const { source, target, proxies } = context.request.spec;
 
-  // Repeat the form's preflight checks. OBProxies that move out first are no blocker, because `proxies.ts` waits for them.
+  // Repeat the form's preflight checks, which must know the clusters that move `together` with this one. The request's
+  // `proxies` are to move out first, and `proxies.ts` waits for that, so the checks treat them as gone.
   const findings = runPreflight(assumeProxiesGone(facts, proxies), {
     together: context.migration.clusters,
     target,
@@ -175,7 +181,8 @@ function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedClu
   if (blocker?.isUnread) throw new UnknownFactError(blocker.failure);
   if (blocker !== undefined) return blocker.failure;
 
-  // The move-out deletes the strategies, so it waits for one that is unreadable, unless the approvers knew that.
+  // The move-out deletes the backup strategies, and Moveout cannot recreate one that it could not read. So the
+  // migration waits while any is unreadable, unless the approvers were warned about each of those.
   if (!isUnreadBackupApproved(clusterSpec, facts.unreadBackups)) {
     throw new UnknownFactError({
       cause: { code: 'backups-unreported', ocp: source, cluster: getClusterKey(clusterSpec) },
@@ -205,9 +212,9 @@ function findTakeoverBlocker(
   const proxyBlocker = findProxyBlocker(context, clusterSpec, current);
   if (proxyBlocker !== undefined) return proxyBlocker;
 
-  // The target's precheck gets the current role, because primary and standby may have switched since the approval. It
-  // objects to a standby whose primary it lacks. `clusterCount` tells whether that primary moves along, and so will
-  // come first.
+  // The target's precheck gets the cluster's current `type`, because primary and standby may have switched since the
+  // approval. The target objects to a standby whose primary it lacks. That objection is ignored if the migration has
+  // several clusters, because they then include the primary, which is taken over first.
   const stage: PrecheckStage = {
     kind: 'before-move-out',
     clusterCount: context.migration.clusterSpecs.length,
@@ -231,9 +238,10 @@ function findProxyBlocker(
   const approvedNames = clusterSpec.proxyClusters;
   const currentNames = listLinkedProxies([current]);
 
-  // Normally, the spec names the approved OBProxies. A request from Moveout 4 recorded no names, and only has
-  // `hasUnwatchedProxy`. Its `proxied` list then says which clusters may use that OBProxy. In any other request, that
-  // list approves nothing, because it has every cluster whose proxyro password was supplied.
+  // Normally, the spec names the approved OBProxies. A request from Moveout version 4 has no such names. If it involves
+  // an OBProxy, it has `hasUnwatchedProxy`, and `proxied` lists the clusters that may use that OBProxy. Without this
+  // flag, `proxied` approves nothing: it merely lists the clusters whose password for OBProxy's database account
+  // (proxyro) was supplied.
   const hasUnnamedProxy = spec.hasUnwatchedProxy && spec.proxied?.includes(cluster);
   const hasNamedProxy = approvedNames !== undefined && approvedNames.length > 0;
   const hasApprovedProxy = hasNamedProxy || hasUnnamedProxy;

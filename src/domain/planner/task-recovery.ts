@@ -30,11 +30,11 @@ export function describeFailedTask(
     return { type: 'stalled', reason: 'task-failed' };
   }
 
-  // Read the cluster in the task's OCP, to tell the operator which failed subtasks ran on an offline host.
+  // Read the cluster in the task's OCP, to tell the operator which failed subtasks ran on an offline host. Each OCP has
+  // its own ID for the cluster, which the task or the events normally name. The last resort is the spec's ID, which is
+  // right only in the source. If the read fails, no host is marked as offline.
   const { kind, cluster: key, ocp: role } = operation.intent;
   const ocpName = getResponsibleOcp(context);
-  // Each OCP has its own ID for the cluster. If the task does not name it, the events may, and the spec has the
-  // source's.
   const clusterId = task.clusterId ?? history.ids[key]?.[role] ?? getClusterSpec(migration, key).id;
   const clusterRead = attempt(() => read(snapshot, { kind: 'cluster', ocp: ocpName, id: clusterId }));
   const cluster = clusterRead.kind === 'known' ? clusterRead.value : undefined;
@@ -42,6 +42,7 @@ export function describeFailedTask(
   const offlineHostNames = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
 
   // The stall lists the failed subtasks, from which the operator can choose those to skip, unless OCP prohibits that.
+  // The observation has already replaced a subtask's `host` address with that host's name.
   const failedSubtasks = listFailedSubtasks(task);
   const subtasks = failedSubtasks.map(({ id, name, host = '', prohibitSkip }) => ({
     id,
@@ -77,12 +78,13 @@ function readCause(
   { intent, id: taskId }: TaskOperation,
   subtask: Subtask,
 ): Failure {
-  // A takeover's log may contain its passwords in any form, so it is not read. The exception is the host check, which
-  // runs before the passwords are used.
+  // A takeover's log may contain its passwords in any form, so it is not read, and the failure stays without details.
+  // The exception is the subtask that checks the hosts, which runs before the passwords are used.
   const isHostCheck = subtask.failureKind === 'host-check-failed';
   if (intent.kind === 'takeover' && !isHostCheck) return {};
 
-  // An unreadable log only leaves the failure without its detail.
+  // The read returns the last error in the log. It needs `requestId` and `cluster` to look up the passwords that it
+  // masks. An unreadable log only leaves the failure without its detail.
   const loggedFailure = deriveIfKnown(() =>
     read(context.snapshot, {
       kind: 'subtask-failure',
@@ -96,7 +98,8 @@ function readCause(
   const detail = loggedFailure?.detail;
   if (!isHostCheck) return { detail };
 
-  // The host check fails for many reasons, so the clocks are blamed only if its log names them.
+  // Only a failed host check gets a `kind`. It fails for many reasons, so the clocks are blamed only if its log names
+  // them. Either kind is guessed from OCP's wording, and is therefore only probable.
   const kind = loggedFailure?.kind === 'clock-skew' ? 'clock-skew' : 'host-check-failed';
   return { detail, kind, certainty: 'probable' };
 }
@@ -116,14 +119,16 @@ export function planTaskRecovery(context: PlannerContext): Plan {
   const action = chooseRecoveryCall(task, operation);
 
   // A takeover that OCP cannot roll back is aborted, which is irreversible. If the cluster is then to return to the
-  // source, the source's precheck must first confirm that it can take the cluster back. That can be slow, and nothing
-  // is decided on reads that have become outdated.
+  // source, the source's precheck must first confirm that it can take the cluster back.
   const needsPrecheck = action === 'abort' && destination === 'source';
   const failure = needsPrecheck ? findReturnBlocker(context, intent) : undefined;
+
+  // A precheck can take minutes. If the other reads have become too old meanwhile, they are repeated first.
   if (isOutdated(context)) return REFRESH;
 
-  // This event uses up the operator's choice. If the precheck has failed, it is stored without any call, and the
-  // migration stalls again, with the precheck's failure and the task's details from the last stall.
+  // `task-recovery-sent` uses up the operator's choice. If the precheck has failed, the event is stored although no
+  // call is sent, and the migration stalls again, with the precheck's failure and the task's details from the last
+  // stall.
   const sentEvent: MigrationEvent = { type: 'task-recovery-sent' };
   if (failure !== undefined) {
     return store(sentEvent, { type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task });

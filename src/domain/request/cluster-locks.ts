@@ -14,8 +14,9 @@ export function toLockKey(
   return `${getClusterKey(cluster)} in ${ocpName}`;
 }
 
-/** Lists the locks that a request holds, such as `payments:1 in hz`. */
+/** Lists the locks that a request holds, such as `payments:1 in hz`. A lock may be listed more than once. */
 export function listLockKeys(request: MigrationRequest): string[] {
+  // A request without a target has only the source to lock its clusters in.
   const { source, target = source } = request.spec;
 
   // A follow-up about a cluster keeps it locked, but one about an OBProxy does not.

@@ -27,9 +27,12 @@ export function derivePauses(request: MigrationRequest): Pause[] {
 /** Works out the reason for a pause from the fields of its stored cause. */
 function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
   const { at: since, by, migration: migrationIndex, downSince } = cause;
+
+  // A check after a migration has found something worse than what was approved.
   if (cause.isUnapproved) return { reason: 'unapproved-result', since };
 
-  // The request was approved before an upgrade, when Moveout still started the first backups. Users must do that now.
+  // The request was approved under an earlier version of Moveout, which started each cluster's first backup itself.
+  // Users must now start it by hand, which the approvers did not know.
   if (cause.hasManualFirstBackups) return { reason: 'manual-first-backups', since };
 
   // The end of a migration pauses the request if it was the canary, or if it did not succeed.

@@ -12,6 +12,9 @@ export const HEARTBEAT_INTERVAL_MS = 60_000;
  * Writes a heartbeat. If the previous one is missing or more than 15 minutes off, it first pauses all
  * approved requests that have pending migrations.
  *
+ * The heartbeat is a time that is stored with the requests every minute. An old one may mean that the data was restored
+ * from a backup, which lacks later events such as a cancellation. So no migration starts until an operator resumes.
+ *
  * @returns Whether downtime was detected.
  */
 export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promise<boolean> {
@@ -25,7 +28,8 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
       ? Number.POSITIVE_INFINITY
       : Math.abs(now.getTime() - Date.parse(lastHeartbeat));
 
-  // This also runs before each event of a pending migration, so a fresh heartbeat is not written again.
+  // Besides its timer, this function runs before each event of a pending migration, so that none can start after
+  // unnoticed downtime. Those calls are frequent, so a fresh heartbeat is not written again.
   if (downtimeMs < HEARTBEAT_INTERVAL_MS / 2) return false;
 
   const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;
