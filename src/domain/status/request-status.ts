@@ -259,7 +259,9 @@ function findAttentionStart(
   if (stall !== undefined) return stall.since;
 
   // The other migrations go on while one is blocked, so the request needs attention only once the last is blocked too.
-  return problems.findLast(({ state }) => state === 'blocked')?.since;
+  const blocked = problems.filter(({ state }) => state === 'blocked');
+  const blockedTimes = blocked.flatMap(({ since }) => since ?? []);
+  return sortBy(blockedTimes, Date.parse).at(-1);
 }
 
 /** Estimates when the remaining migrations will run; `undefined` if none remains, or one can never start. */

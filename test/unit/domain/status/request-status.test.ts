@@ -85,6 +85,15 @@ describe('a request with a blocked migration', () => {
       recommendedAction: undefined, // Moveout repeats the checks by itself.
     });
   });
+
+  it('needs attention from the latest blockage, even if that is of the first migration', () => {
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
+    builder.nextMigration().atMinute(1).stall({ reason: 'blocked' });
+    builder.nextMigration().atMinute(3).stall({ reason: 'blocked' });
+    builder.previousMigration().previousMigration().atMinute(5).stall({ reason: 'blocked' });
+
+    expect(builder.atMinute(9).status.attentionSince).toBe(isoAtMinute(5));
+  });
 });
 
 describe('a request with a stalled migration', () => {
