@@ -43,6 +43,16 @@ async function loadVersion(backend: StorageBackend): Promise<string | undefined>
         'set MOVEOUT_DATA_DIR to a new directory, or MOVEOUT_DATABASE_URL to a new database.',
     );
   }
+
+  // Every version of Moveout begins the file with a number.
+  if (!/^\d/.test(version)) {
+    throw new SetupError(
+      `The file "${VERSION_FILE}" in ${backend.location} is empty or damaged. Restore it from a backup, ` +
+        `or write the data's format into it: ${FORMAT_VERSION} if this version of Moveout last used the data, ` +
+        `or ${PREVIOUS_FORMAT} if 4.0.0 did.`,
+    );
+  }
+
   throw new SetupError(
     `The data in ${backend.location} was written by a newer version of Moveout. ` +
       'Run that version, or restore a backup from before the upgrade to MOVEOUT_DATA_DIR or MOVEOUT_DATABASE_URL.',

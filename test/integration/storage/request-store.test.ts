@@ -479,8 +479,9 @@ describe('the version file', () => {
     { content: 'format 1', version: '1', message: 'an earlier version' },
     { content: 'format 3 and a line break', version: '3\n', message: 'an earlier version' },
     { content: 'format 6', version: '6', message: 'a newer version' },
-    // Any content but a known format counts as a newer version's.
-    { content: 'nothing', version: '', message: 'a newer version' },
+    { content: 'a conversion to format 6', version: '5 to 6', message: 'a newer version' },
+    { content: 'nothing', version: '', message: 'is empty or damaged. Restore it' },
+    { content: 'a zero byte', version: '\0', message: 'is empty or damaged. Restore it' },
   ])(
     'makes the store refuse the data, and write nothing, if it has $content',
     async ({ version, message }) => {
