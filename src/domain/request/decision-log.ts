@@ -25,7 +25,7 @@ export interface Decision {
   readonly missingBackups?: readonly MissingBackup[] | undefined;
   /** Whether that choice also applies to the migrations that had not ended yet. */
   readonly coversRest?: boolean;
-  /** For Skip Failed Step, the subtasks that were skipped. */
+  /** For Skip Failed Step, the subtasks that the operator chose to skip. */
   readonly skipped?: readonly Pick<FailedSubtask, 'name' | 'host'>[];
   /** The names of the unreachable OCPs that the operator chose to continue without. */
   readonly waivedOcps?: readonly string[] | undefined;

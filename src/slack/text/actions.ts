@@ -81,7 +81,7 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     label: 'Skip Failed Step',
     namedLabel: (name) => `Skip Failed Step for ${name}`,
     report: ({ names, skipped = [] }) =>
-      `skipped ${joinItems(skipped.map(formatSubtaskName), 3) || 'the failed step'} for ${names}.`,
+      `chose to skip ${joinItems(skipped.map(formatSubtaskName), 3) || 'the failed step'} for ${names}.`,
   },
   'roll-back': {
     label: (status) =>
