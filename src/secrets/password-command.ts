@@ -46,13 +46,17 @@ export function createPasswordCommand(
   return (ocpName, { name, obClusterId }, user, isPrefetch = false) => {
     const args = [ocpName, name, String(obClusterId), user];
     const cacheKey = args.join(' ');
-    const evict = () => prefetched.delete(cacheKey);
 
     // A prefetched password is used only once, so that a later call sees a password that has changed.
     const password = prefetched.get(cacheKey) ?? queue.add(() => fetchPassword(args));
-    evict();
+    prefetched.delete(cacheKey);
 
     if (isPrefetch) {
+      // By the time this runs, a newer prefetch may have taken this one's place.
+      const evict = () => {
+        if (prefetched.get(cacheKey) === password) prefetched.delete(cacheKey);
+      };
+
       prefetched.set(cacheKey, password);
       // The caller receives the error. This handler only keeps it out of the cache.
       password.catch(evict);

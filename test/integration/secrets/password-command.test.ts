@@ -4,7 +4,7 @@
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
@@ -165,6 +165,20 @@ describe('a prefetched password', () => {
     await read('hz', PAY, 'root@sys', AS_PREFETCH);
 
     await expirePrefetch();
+
+    expect(await read('hz', PAY, 'root@sys')).toBe('run 2');
+  });
+
+  it('is kept for its own ten minutes, even if those of an earlier prefetch end', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { read } = await createCommand(COUNT_RUNS);
+    await read('hz', PAY, 'root@sys', AS_PREFETCH);
+    await read('hz', PAY, 'root@sys');
+    vi.advanceTimersByTime(9 * 60_000);
+    expect(await read('hz', PAY, 'root@sys', AS_PREFETCH)).toBe('run 2');
+
+    vi.advanceTimersByTime(2 * 60_000);
 
     expect(await read('hz', PAY, 'root@sys')).toBe('run 2');
   });
