@@ -14,6 +14,7 @@ import {
   selectNoTarget,
   startAppHarness,
   submitMigrationForm,
+  waitForForm,
 } from '../support/app/app-harness.ts';
 import { alterResponse, buildRejectionFault } from '../support/app/fault-injector.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
@@ -56,6 +57,22 @@ it('The form has a checked box for each host that OCP will delete (above ten hos
   const manyHostForm = await openForm(ada, 'analytics');
   for (const host of app.listHostNames('analytics')) expect(manyHostForm.text()).toContain(host);
   await manyHostForm.close();
+
+  // The same holds for a request with several clusters, whose hosts count together.
+  await selectClusters(ada, 'payments', 'logistics');
+  const twoClusterForm = await waitForForm(ada);
+  expect(twoClusterForm.listChecked(FIELDS.hosts).map((text) => text.split(' ')[0])).toEqual([
+    ...app.listHostNames('payments'),
+    ...app.listHostNames('logistics'),
+  ]);
+  await twoClusterForm.close();
+
+  await selectClusters(ada, 'payments', 'analytics');
+  const largeBatchForm = await waitForForm(ada);
+  for (const host of [...app.listHostNames('payments'), ...app.listHostNames('analytics')]) {
+    expect(largeBatchForm.text()).toContain(host);
+  }
+  await largeBatchForm.close();
 });
 
 it('The key has 12 to 32 characters from three character classes; any other key is rejected at its field', async () => {

@@ -27,10 +27,10 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: 'The form has a checked box for each host that OCP will delete (above ten hosts: their names)',
-    bug: 'the form for a single cluster has no boxes for its hosts',
+    bug: 'a form with a target has no boxes for its hosts',
     file: 'slack/form/fields/hosts.ts',
-    search: '(!isManualTakeover && form.migrations.flat().length > 1)',
-    replacement: '!isManualTakeover',
+    search: 'if (hosts.length <= SLACK_LIMITS.checkboxOptions) {',
+    replacement: 'if (hosts.length <= SLACK_LIMITS.checkboxOptions && !form.takeoverRequirements) {',
     failure: /No field matches hosts /,
   },
   {

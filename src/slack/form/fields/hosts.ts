@@ -139,18 +139,14 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
   const reassurance = selectPlural(deletedCount, 'The server keeps running.', 'The servers keep running.');
   const countText = `${formatCount(deletedCount, 'host')} will be deleted from OCP ${source}'s inventory. ${reassurance}`;
 
-  // With a target OCP, every online host must be deleted anyway, so a form with several clusters only counts them.
-  const isManualTakeover = form.takeoverRequirements === undefined;
-  if ((!isManualTakeover && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS) {
-    return [buildSection(countText)];
-  }
+  if (hosts.length > MAX_LISTED_HOSTS) return [buildSection(countText)];
 
   if (hosts.length <= SLACK_LIMITS.checkboxOptions) {
     return [renderHostCheckboxes(form, hosts, retainedAddresses)];
   }
 
   // There are too many for checkboxes. Without a target, the user selects the exceptions: the hosts to keep.
-  if (isManualTakeover) {
+  if (form.takeoverRequirements === undefined) {
     const field = { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${source}`, optional: true };
     const select = buildMultiSelect('retained-hosts', hosts.map(toHostOption), retainedAddresses);
     return [buildSection(countText), buildInput(field, select)];
