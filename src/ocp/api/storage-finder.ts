@@ -13,7 +13,7 @@ import { getStorageLocation, withListedStorage } from './backup-strategy.ts';
 
 /** How many of an OCP's newest clusters are searched. */
 const SEARCH_LIMIT = 20;
-/** How long a cluster is left out of searches after its strategies have been read. */
+/** How long a cluster that was searched is left out of further searches. */
 const SEARCH_INTERVAL_MS = 60 * 60_000;
 
 type Settings = BackupStrategy['settings'];
@@ -28,8 +28,6 @@ interface StorageSources {
 interface StorageFinder {
   /** Remembers the strategy that OCP has at an API path. `undefined` means that it has none. */
   noteStrategy(path: string, strategy: BackupStrategy | undefined): void;
-  /** Remembers that a cluster's strategies have just been read and noted. */
-  noteCluster(clusterId: number): void;
   /** Returns a strategy's settings with the ID of its storage in this OCP; `undefined` if that was not found. */
   fetchSharedSettings(clusterId: number, strategy: BackupStrategy): Promise<Settings | undefined>;
 }
@@ -37,7 +35,7 @@ interface StorageFinder {
 /** Creates the finder for one OCP. Losing what it remembers only repeats a search. */
 export function createStorageFinder(sources: StorageSources, monotonicClock: Clock): StorageFinder {
   const strategiesByPath = new Map<string, { readonly scope: string; readonly locationHash: string }>();
-  const readTimesByCluster = new Map<number, number>();
+  const searchTimesByCluster = new Map<number, number>();
 
   /** Reads a remembered strategy again, because an outdated ID could send the backups to another storage. */
   async function fetchFromKnownStrategy(strategy: BackupStrategy): Promise<Settings | undefined> {
@@ -56,18 +54,20 @@ export function createStorageFinder(sources: StorageSources, monotonicClock: Clo
   async function searchClusters(clusterId: number, strategy: BackupStrategy): Promise<Settings | undefined> {
     const newest = sortBy(await sources.listClusters(), ({ id }) => -id).slice(0, SEARCH_LIMIT);
     for (const id of [clusterId, ...newest.map((cluster) => cluster.id)]) {
-      if (wasReadRecently(id)) continue;
+      if (wasSearchedRecently(id)) continue;
 
       const { strategies } = await sources.fetchBackups(id);
+      searchTimesByCluster.set(id, monotonicClock.now().getTime());
+
       const settings = withListedStorage(strategy, strategies);
       if (settings !== undefined) return settings;
     }
     return undefined;
   }
 
-  function wasReadRecently(clusterId: number): boolean {
-    const readAtMs = readTimesByCluster.get(clusterId);
-    return readAtMs !== undefined && monotonicClock.now().getTime() - readAtMs < SEARCH_INTERVAL_MS;
+  function wasSearchedRecently(clusterId: number): boolean {
+    const searchedAtMs = searchTimesByCluster.get(clusterId);
+    return searchedAtMs !== undefined && monotonicClock.now().getTime() - searchedAtMs < SEARCH_INTERVAL_MS;
   }
 
   return {
@@ -77,9 +77,6 @@ export function createStorageFinder(sources: StorageSources, monotonicClock: Clo
       } else {
         strategiesByPath.set(path, { scope: strategy.scope, locationHash: hashLocation(strategy) });
       }
-    },
-    noteCluster(clusterId) {
-      readTimesByCluster.set(clusterId, monotonicClock.now().getTime());
     },
     async fetchSharedSettings(clusterId, strategy) {
       return (await fetchFromKnownStrategy(strategy)) ?? searchClusters(clusterId, strategy);

@@ -222,8 +222,22 @@ describe('a storage that OCP already has', () => {
     await ocp.createBackupStrategy(5, SOURCE_STRATEGY);
     await ocp.createBackupStrategy(5, SOURCE_STRATEGY);
 
-    // A cluster whose strategies were read is left out of searches for an hour, and the clock stands still here.
+    // A cluster that was searched is left out of further searches for an hour, and the clock stands still here.
     expect(requests.filter((request) => request.includes('/clusters/100/backup'))).toHaveLength(1);
+  });
+
+  it('is shared if a cluster has begun to use it since Moveout last read that cluster for another reason', async () => {
+    const earlier = buildSettings({ storage: { storageUrl: 'elsewhere' } });
+    const { ocp, requestBodies } = await stubBackupOcp({
+      [CREATE]: replyInTurn(STORAGE_EXISTS, SUCCESS),
+      [PATHS.clusterStrategy]: replyInTurn(earlier, SHARED_SETTINGS),
+      [CLUSTER_LIST]: [],
+    });
+    // This read sees the `earlier` storage, as a preflight check would.
+    await ocp.fetchBackups(5);
+
+    expect(await ocp.createBackupStrategy(5, SOURCE_STRATEGY)).toEqual({ kind: 'accepted' });
+    expect(requestBodies).toEqual([BODY_WITHOUT_IDS, BODY_WITH_SHARED_STORAGE]);
   });
 
   it('is not shared if its location has changed since Moveout saw it', async () => {
