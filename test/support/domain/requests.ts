@@ -91,7 +91,7 @@ export const MOVE_OUT_OPERATION: Operation = { kind: 'move-out', cluster: PAYMEN
 export const TAKEOVER_OPERATION: Operation = { kind: 'takeover', cluster: PAYMENTS, ocp: 'target' };
 
 export const MOVE_OUT_EVENTS: readonly MigrationEvent[] = [
-  { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
+  { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7, status: 'RUNNING' },
   { type: 'operation-accepted', taskId: 8 },
   { type: 'operation-succeeded' },
   { type: 'operation-confirmed' },

@@ -58,8 +58,12 @@ describe('the history of operations', () => {
     expect(builder.migration.history.removedIds).toEqual({ [PAYMENTS]: 31 });
   });
 
-  it("does not count a move-out before the migration's start as its own, because it came from a console", () => {
-    const { migration } = buildRequest().approve().startTask('move-out').completeTask();
+  it('does not count a move-out from a console as its own, so the next cluster still needs its credential file', () => {
+    const builder = buildRequest().approve().start();
+
+    // When Moveout begins to track someone else's task, it stores an intent without the cluster's status.
+    builder.record(buildMoveOutIntent(PAYMENTS, {}), { type: 'operation-accepted', taskId: 8 });
+    const { migration } = builder.completeTask();
 
     expect(migration.history).toMatchObject({ hasMovedOut: false, departed: [PAYMENTS] });
   });

@@ -48,6 +48,7 @@ export const AFTER_SENDING_MOVE_OUT = withEvents(READY_TO_MOVE_OUT, {
   intent: MOVE_OUT_OPERATION,
   lastTaskId: 7,
   clusterId: 1,
+  status: 'RUNNING',
 });
 
 /** The move-out is running as task 8. */
@@ -106,6 +107,7 @@ export const STANDBY_MOVED_OUT = withEvents(
     type: 'operation-intended',
     intent: { ...MOVE_OUT_OPERATION, cluster: REPLICA },
     lastTaskId: 0,
+    status: 'RUNNING',
   },
   { type: 'operation-accepted', taskId: 8 },
   { type: 'operation-succeeded' },
