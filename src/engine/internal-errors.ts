@@ -53,7 +53,8 @@ export function createInternalErrors({
   function report(operation: string, error: unknown, fields: LogFields = {}): void {
     const monotonicMs = monotonicClock.now().getTime();
 
-    // An internal error is a bug: anything but an operational error, and also a call that Moveout could not even build.
+    // Anything but an operational error is a bug. A call that Moveout could not even build is an operational error,
+    // but its cause lies in this process and not in OCP, so it too is logged with its stack and fails the health check.
     const isInternal = !(error instanceof OperationalError) || error instanceof RequestNotBuiltError;
     if (isInternal) lastInternalMs = monotonicMs;
 
@@ -102,7 +103,8 @@ export function createInternalErrors({
         report(queueName, error, { request: requestId });
 
         // An operational error, such as an outage of the storage, is no bug, so the card must not report it as one.
-        // That includes a `RequestNotBuiltError`, which counts as internal only for the log and the health check.
+        // A `RequestNotBuiltError` is left off the card too. It is also an OCP call that was not sent, which a migration
+        // shows as a delay, with the error's own explanation.
         setFailing(requestId, queueName, !(error instanceof OperationalError));
         throw error;
       }

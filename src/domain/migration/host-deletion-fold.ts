@@ -49,7 +49,8 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
       // comes back online before the takeover.
       return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
     case 'hosts-reappeared':
-      // The source has had a host or its cluster back, so the takeover waits until the hosts are seen gone again.
+      // The hosts were seen gone, but the source has since listed one of them, or the whole cluster. The takeover
+      // therefore waits until they are seen gone again.
       return revokeClearance(hostDeletion, event.clusters);
     case 'recovery-chosen':
       // Some decisions let the takeover go ahead whether or not the hosts are gone.
