@@ -5,6 +5,7 @@ import { isPending, type Migration } from '../migration/migration.ts';
 import { isProxyInSource } from '../observation/proxy-check.ts';
 import { findProxyGroup, listProxiesMovingFirst, type ProxyGroup } from '../preflight/proxy-plan.ts';
 import { getMigration } from '../request/request.ts';
+import { selectNextMigration } from '../request/sequencing.ts';
 import { MAX_START_DELAY_MS } from '../schedule/deadlines.ts';
 import { getLatestStartTime } from '../schedule/start-time.ts';
 import { type Plan, type PlannerContext, planNewAttempt, store } from './plan.ts';
@@ -31,6 +32,10 @@ export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
 
   // No wait is recorded. If no OBProxy has to leave the source, there is nothing to ask for either.
   if (proxies.length === 0) return undefined;
+
+  // A request has only one such wait, which belongs to the migration whose turn it is. Another one gets here if someone
+  // has moved its standby out in a console, and must wait for its turn.
+  if (selectNextMigration(request) !== index) return { waitMs: timeouts.stalledPollMs };
 
   // An OBProxy can be taken over only after all of its clusters, so Moveout asks only if every one of them can follow:
   // no other migration may be in the way, and all those of the group must pass their checks now.

@@ -71,4 +71,19 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 130, do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'hosts', seconds: 600 },
     ],
   },
+
+  // Someone moves the standby of orders out in the console, so that coupons goes first. Its move-out is lost in a restart,
+  // and it stalls. The operator then retries orders, whose OBProxy must move out first. Moveout must ask for that only
+  // once, when coupons no longer waits for an operator (`staysWithinLimits`).
+  "asks for a migration's OBProxy only in its turn, although its standby has left already": {
+    setup: {
+      requests: [{ migrations: ['orders', 'coupons'], isProxied: true }],
+      sourceVersion: '4.3.3',
+      hasProxyPerMigration: true,
+    },
+    steps: [
+      { on: 'approved', do: 'console', ocp: 'hz', action: 'move-out', cluster: 'orders:1003' },
+      { on: 'move-out-sent', do: 'restart', seconds: 1 },
+    ],
+  },
 } satisfies Record<string, Scenario>;
