@@ -182,12 +182,14 @@ function renderHostCheckboxes(
 }
 
 /** Says what a checked box does, and which boxes {@link validateHosts} requires. */
-function formatCheckboxHint({ ocp, takeoverRequirements }: FormModel, hosts: readonly Host[]): string {
+function formatCheckboxHint(form: FormModel, hosts: readonly Host[]): string {
+  const { ocp, takeoverRequirements } = form;
   const effect = `This only removes them from OCP ${ocp.name}'s inventory. The servers keep running.`;
   if (takeoverRequirements === undefined || hosts.every(isOffline)) return effect;
 
   const required = hosts.some(isOffline) ? 'All online hosts' : 'All hosts';
-  return `${required} must stay checked, so that OCP ${takeoverRequirements.ocp} can take the cluster over. ${effect}`;
+  const clusters = selectPlural(listFormClusters(form).length, 'cluster', 'clusters');
+  return `${required} must stay checked, so that OCP ${takeoverRequirements.ocp} can take the ${clusters} over. ${effect}`;
 }
 
 /** Builds a host's option, without repeating the address if the OCP uses it as the name. */
@@ -232,5 +234,5 @@ export function validateHosts(state: ViewState, form: FormModel): string | undef
   );
   if (!retainsOnlineHost) return undefined;
 
-  return `Select every host that is online. OCP ${takeoverRequirements.ocp} can take the cluster over only after its hosts are deleted from OCP ${ocp.name}'s inventory.`;
+  return `Select every host that is online. OCP ${takeoverRequirements.ocp} can take a cluster over only after its hosts are deleted from OCP ${ocp.name}'s inventory.`;
 }
