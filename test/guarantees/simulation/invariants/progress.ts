@@ -63,10 +63,13 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
     wasEmptiedUnseen ||
     problem.failure?.cause?.code === 'empty-lists' ||
     world.bot.settings.removedOcps.size > 0;
-  // An empty host list is believed only if Moveout has deleted the last hosts, and this one went away by itself.
-  const hasLostHost =
-    problem.failure?.cause?.code === 'empty-host-list' && hadOcpFault(world, 0, { modes: ['host-added'] });
-  return isSourceGone || hasLostHost || wasConsoleUsed(migration.clusters, world);
+  // An empty host list is believed only if this migration's deletion was for the source's last hosts. It was not if the
+  // source had others, which have since gone away by themselves, or with a cluster that someone moved out in the console.
+  const requestClusters = subject.request.migrations.flatMap(({ clusters }) => clusters);
+  const haveOtherHostsLeft =
+    problem.failure?.cause?.code === 'empty-host-list' &&
+    (hadOcpFault(world, 0, { modes: ['host-added'] }) || wasConsoleUsed(requestClusters, world));
+  return isSourceGone || haveOtherHostsLeft || wasConsoleUsed(migration.clusters, world);
 }
 
 /** Whether a migration waits for its OBProxy's group, while another migration really cannot start. */
