@@ -86,7 +86,7 @@ function renderVacatedHosts(form: FormModel): KnownBlock[] {
 
     const hostNames = vacated.map((host) => formatHostName(host, deleted));
     lines.push(
-      `Deleted from OCP ${form.ocp.name}'s inventory once OBProxy ${formatCode(name)} has moved out: ${formatNames(hostNames, MAX_NAMED_HOSTS)}`,
+      `Of these, Moveout deletes the following only once OBProxy ${formatCode(name)} has moved out: ${formatNames(hostNames, MAX_NAMED_HOSTS)}`,
     );
   }
   return buildSections(lines, { maxBlocks: 3 });

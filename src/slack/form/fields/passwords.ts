@@ -96,7 +96,7 @@ function renderOwnPasswordsChoice({ values }: FormModel, { passwords }: Takeover
     ];
   }
 
-  const field = { id: OWN_PASSWORDS_BLOCK_ID, label: 'Passwords', optional: true };
+  const field = { id: OWN_PASSWORDS_BLOCK_ID, label: 'Separate passwords', optional: true };
   return [{ ...buildCheckbox(field, OWN_PASSWORDS_OPTION, values.hasOwnPasswords), dispatch_action: true }];
 }
 
