@@ -68,6 +68,14 @@ describe('the history of operations', () => {
     expect(migration.history).toMatchObject({ hasMovedOut: false, departed: [PAYMENTS] });
   });
 
+  it('does not count a move-out from a console as its own, although OCP has rejected an own one before', () => {
+    const builder = buildRequest().approve().start().send('move-out').rejectOperation();
+
+    builder.record(buildMoveOutIntent(PAYMENTS, {}), { type: 'operation-accepted', taskId: 8 });
+
+    expect(builder.completeTask().migration.history.hasMovedOut).toBe(false);
+  });
+
   it('does not count a takeover as a move-out, although it shows that the cluster has departed', () => {
     const { migration } = buildRequest().approve().start().startTask('takeover').completeTask();
 

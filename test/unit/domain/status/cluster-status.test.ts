@@ -98,13 +98,10 @@ describe("the state of a cluster's database", () => {
     expect(builder.status.clusters).toMatchObject([{ databaseState: 'STOPPED' }]);
   });
 
-  it('is that of the last operation once the migration has ended', () => {
-    const builder = buildRequest()
-      .approve()
-      .moveOut()
-      .startTask('takeover', { status: 'STOPPED' })
-      .completeTask();
-    builder.check().end('migrated');
+  it('is that from before the move-out once the migration has ended', () => {
+    const builder = buildRequest().approve().start();
+    builder.startTask('move-out', { status: 'STOPPED' }).completeTask();
+    builder.takeOver().check().end('migrated');
 
     expect(builder.status.clusters).toMatchObject([{ databaseState: 'STOPPED' }]);
   });
