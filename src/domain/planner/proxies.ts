@@ -22,20 +22,22 @@ export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
   const group = getGroup(context);
   const proxies = listProxiesInSource(context, group);
 
-  // If Moveout has already asked, it only polls the source's lists, until the OBProxies have left or
-  // `planProxyDeadline` gives up. The request records this wait as `proxyWait`, so it takes an event to end it. Waiting
-  // for a user is no delay, so an earlier delay is cleared.
+  // Waiting for a user or for another migration is no delay, so it clears an earlier one.
+  const keepWaiting: Plan = { waitMs: timeouts.stalledPollMs, memory: { delay: undefined } };
+
+  // If Moveout has already asked, it only polls the source's lists until the OBProxies have left. The request records
+  // this wait as `proxyWait`, so it takes an event to end it. `planProxyDeadline` gives a pending migration up after
+  // two hours. If a standby has already left the source, the watchdog alerts instead.
   if (request.proxyWait?.migration === index) {
     if (proxies.length === 0) return store({ type: 'proxies-left' });
-    return { waitMs: timeouts.stalledPollMs, memory: { delay: undefined } };
+    return keepWaiting;
   }
 
-  // No wait is recorded. If no OBProxy has to leave the source, there is nothing to ask for either.
   if (proxies.length === 0) return undefined;
 
   // A request has only one such wait, which belongs to the migration whose turn it is. Another one gets here if someone
   // has moved its standby out in a console, and must wait for its turn.
-  if (selectNextMigration(request) !== index) return { waitMs: timeouts.stalledPollMs };
+  if (selectNextMigration(request) !== index) return keepWaiting;
 
   // An OBProxy can be taken over only after all of its clusters, so Moveout asks only if every one of them can follow:
   // no other migration may be in the way, and all those of the group must pass their checks now.
