@@ -44,7 +44,6 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
       // If it has left none, the strategy can be sent again.
       return state.isListed ? 'retry-task' : 'retry-backups';
     case 'task-running':
-      // OCP is still setting it up.
       return 'await-task';
     case 'manual':
       // Only the console can create it, for example because OCP has masked its storage key.
@@ -56,7 +55,6 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
       // Moveout cannot tell whether it is missing, so someone must look in the console.
       return 'check-strategy';
     case 'no-response':
-      // The OCP did not respond when Moveout read the strategies.
       return 'check-ocp';
   }
 }

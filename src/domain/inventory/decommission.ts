@@ -51,8 +51,8 @@ export function listRemainingResources(
   { proxies, arbitration = [], hosts }: OcpResources,
   formerClusters: readonly FormerCluster[] = [],
 ): RemainingResources {
-  // The list also has entries of clusters that the OCP does not manage: Moved Out records, and stale ones. An entry is
-  // stale if its takeover here is unfinished while another OCP manages the cluster.
+  // The list also has entries of clusters that the OCP does not manage: Moved Out records, and unfinished takeovers
+  // of clusters that another OCP manages. Only the latter are reported as stale here.
   const isStale = (entry: ClusterSummary) => isStaleRecord(entry, formerClusters);
   const clusters = listed.filter((entry) => !isMovedOut(entry) && !isStale(entry));
   const staleRecords = listed.filter(isStale).map(getClusterKey);

@@ -40,7 +40,7 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   const isFirstMoveOut = needsPreparation(migration);
 
   // Some OBProxies must leave the source before their clusters. Before the first move-out, Moveout asks a user to move
-  // them and waits. By a later one, a standby is already unmanaged, so such an OBProxy in the source is a stall.
+  // them and waits. Before a later move-out, a standby is already unmanaged, so the migration stalls instead.
   const proxyPlan = isFirstMoveOut ? planProxyMoveOut(context) : planProxyStall(context, operation.cluster);
   if (proxyPlan !== undefined) return proxyPlan;
 

@@ -162,8 +162,8 @@ function listSourceResults(migration: Migration): ProgressStepState[] {
     (key) => key in hostDeletion.cleared || knownLocations[key] === 'target',
   );
 
-  // A takeover or a successful end also shows that the step is over. It never is before the move-out is, or while the
-  // migration is stalled on the hosts.
+  // A takeover or a successful end also shows that the step is over. The step is never over before the move-out, or
+  // while the migration is stalled on the hosts.
   const hasGoneOn = hasSucceeded(migration) || operation.intent?.kind === 'takeover';
   const isDone = hasMovedOut && stallReason !== 'hosts-not-deleted' && (areHostsCleared || hasGoneOn);
 

@@ -179,8 +179,7 @@ async function fetchPrecheckResult(
 
 /**
  * Runs the precheck with a request's stored secrets. If a password is missing or wrong, it falls back to the password
- * command, a configured program that supplies passwords. A stored secret is deleted only if OCP has definitely rejected
- * it.
+ * command. A stored secret is deleted only if OCP has definitely rejected it.
  *
  * @returns The parameters for the takeover, or why it is not possible.
  */

@@ -84,9 +84,8 @@ export async function fetchTargetRequirements(
   const provided = await findProvidedProxyroPasswords(engine, clusters);
   const requirements = await fetchTakeoverRequirements(engine, client, clusters, provided);
 
-  // The password command is a configured program that looks passwords up. With it, the form asks for no root password,
-  // and only for the proxyro passwords that the command did not return. The proxyro input starts as optional, and the
-  // form makes it required if it covers a proxied cluster.
+  // With a password command, the form asks for no root password, and only for the proxyro passwords that the command
+  // did not return. The proxyro input starts as optional, and the form makes it required if it covers a proxied cluster.
   const { clusters: keys } = requirements;
   const passwords: PasswordPrompt[] = [
     { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
