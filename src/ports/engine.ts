@@ -22,6 +22,11 @@ import type { OpenResult, StoredRequest } from './storage.ts';
 /** How long a slash command waits for one OCP. */
 export const COMMAND_TIMEOUT_MS = 5_000;
 
+/** If OCP cannot be read, the report is `stale`: its task has the last observed state, and `error` is what was thrown. */
+export type TaskReportResult =
+  | (TaskReport & { readonly kind: 'current' })
+  | (TaskReport & { readonly kind: 'stale'; readonly error: unknown });
+
 interface RequestUseCases {
   /** Loads an active or archived request with its events; `undefined` if it does not exist. */
   loadRequest(id: string): Promise<StoredRequest | undefined>;
@@ -36,8 +41,8 @@ interface RequestUseCases {
   /** Derives the status from the latest observations, without calling an OCP. */
   getStatus(request: MigrationRequest): RequestStatus;
   getActivity(request: MigrationRequest): RequestActivity;
-  /** If OCP cannot be read, `error` is what was thrown, and the task has its last observed state. */
-  fetchTaskReport(request: MigrationRequest): Promise<TaskReport & { readonly error?: unknown }>;
+  /** Fetches the OCP task of the active or latest migration. */
+  fetchTaskReport(request: MigrationRequest): Promise<TaskReportResult>;
   /**
    * Verifies takeover inputs with the OCP's precheck. It stores nothing.
    *
@@ -89,8 +94,8 @@ interface DisplayQueries {
     keys: readonly string[],
     withStandbys: boolean,
   ): Promise<
-    | { readonly migrations: readonly (readonly ClusterFacts[])[] }
-    | { readonly tooMany: readonly ClusterSummary[] }
+    | { readonly kind: 'facts'; readonly migrations: readonly (readonly ClusterFacts[])[] }
+    | { readonly kind: 'too-many'; readonly clusters: readonly ClusterSummary[] }
   >;
   /** Whether an OCP lists an SSH credential; `undefined` if the list cannot be read in time. */
   hasSshCredential(ocpName: string): Promise<boolean | undefined>;

@@ -104,7 +104,11 @@ describe('a click', () => {
 
       // View Task changes nothing, so it shows the engine's report even from an early alert.
       const error = new PreconditionError({ cause: { code: 'not-listed', ocp: 'bj' } });
-      vi.spyOn(trial.getEngine(), 'fetchTaskReport').mockResolvedValue({ migrationIndex: 0, error });
+      vi.spyOn(trial.getEngine(), 'fetchTaskReport').mockResolvedValue({
+        kind: 'stale',
+        migrationIndex: 0,
+        error,
+      });
       const task = await sendClick(trial, 'task', { message: { ts: '0.5', thread_ts: '0' } });
       expect(task?.text()).toContain('OCP bj');
     }));

@@ -78,7 +78,7 @@ describe('a failed task', () => {
       const report = await fetchReport();
       expect(report).toMatchObject({ ocp, task: { state: 'failed' } });
       await story.cause(breakOcp(ocp, 'refused'));
-      expect(await fetchReport()).toEqual({ ...report, error: expect.any(Error) });
+      expect(await fetchReport()).toEqual({ ...report, kind: 'stale', error: expect.any(Error) });
 
       await story.repair();
       await story.click(button);

@@ -13,8 +13,8 @@ import { evaluate } from './snapshot-reader.ts';
 
 /** The facts of the selected clusters by migration, or the clusters themselves if one request cannot hold them all. */
 type SelectedFacts =
-  | { readonly migrations: readonly (readonly ClusterFacts[])[] }
-  | { readonly tooMany: readonly ClusterSummary[] };
+  | { readonly kind: 'facts'; readonly migrations: readonly (readonly ClusterFacts[])[] }
+  | { readonly kind: 'too-many'; readonly clusters: readonly ClusterSummary[] };
 
 /**
  * Reads what the preflight checks need to know about the clusters that a user has selected in an OCP.
@@ -46,14 +46,19 @@ export function fetchSelectedFacts(
     const selected = groupWithStandbys(named, standbyCandidates);
 
     // The details take several reads for each cluster, so the limit is checked first.
-    if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) return { tooMany: selected.flat() };
+    if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) {
+      return { kind: 'too-many', clusters: selected.flat() };
+    }
 
     const requireFacts = (cluster: ClusterSummary) => {
       const facts = readClusterFacts(snapshot, allOcps, cluster);
       if (facts === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp: ocpName } });
       return facts;
     };
-    return { migrations: readEach(selected, (migration) => readEach(migration, requireFacts)) };
+    return {
+      kind: 'facts',
+      migrations: readEach(selected, (migration) => readEach(migration, requireFacts)),
+    };
   });
 }
 

@@ -1,7 +1,7 @@
-import type { TaskReport } from '../../domain/cluster/task.ts';
 import { toOperationTask } from '../../domain/planner/tasks.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { findActiveMigrationIndex, getMigration, getOcpName } from '../../domain/request/request.ts';
+import type { TaskReportResult } from '../../ports/engine.ts';
 import type { EngineContext } from '../context.ts';
 import { getMemory } from '../context.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
@@ -10,7 +10,7 @@ import { getOcpByName } from '../ocp-lookup.ts';
 export async function fetchTaskReport(
   engine: EngineContext,
   request: MigrationRequest,
-): Promise<TaskReport & { readonly error?: unknown }> {
+): Promise<TaskReportResult> {
   const { id, spec, migrations } = request;
 
   // The report is about the active migration, or else the last one that has started, or else the first.
@@ -22,7 +22,7 @@ export async function fetchTaskReport(
   // The history has the migration's most recent task, if it has had any. Its intent says whether the task runs in the
   // source or the target.
   const storedTask = migration.history.task;
-  if (storedTask === undefined) return { migrationIndex };
+  if (storedTask === undefined) return { kind: 'current', migrationIndex };
 
   const ocpName = getOcpName(spec, storedTask.intent.ocp);
   try {
@@ -31,6 +31,7 @@ export async function fetchTaskReport(
     // The report has no task if OCP no longer has it, or if a reinstalled OCP has reused its ID for another cluster.
     // `toOperationTask` detects the latter, and also replaces the subtasks' addresses with host names.
     return {
+      kind: 'current',
       migrationIndex,
       ocp: ocpName,
       task: task && toOperationTask(migration, storedTask.intent, task),
@@ -38,6 +39,6 @@ export async function fetchTaskReport(
   } catch (error) {
     // What the planner last saw is still useful. The error tells the user that it may be out of date.
     const { task } = getMemory(engine, id, migrationIndex);
-    return { migrationIndex, ocp: ocpName, task, error };
+    return { kind: 'stale', migrationIndex, ocp: ocpName, task, error };
   }
 }

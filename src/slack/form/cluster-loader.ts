@@ -55,8 +55,11 @@ export async function loadClusters(
   const { ocp: source, clusters: selectedKeys = [], withStandbys = false } = selection;
   const requests = await slack.engine.loadActiveRequests();
   const selected = await slack.engine.fetchSelectedFacts(source, selectedKeys, withStandbys);
-  if ('tooMany' in selected) {
-    const modal = renderClusterPicker(uniq(selected.tooMany), formatSelectionLimit(selected.tooMany.length));
+  if (selected.kind === 'too-many') {
+    const modal = renderClusterPicker(
+      uniq(selected.clusters),
+      formatSelectionLimit(selected.clusters.length),
+    );
     return { kind: 'unusable', modal };
   }
 

@@ -40,7 +40,9 @@ const SELECTION_BLOCK_ID = 'form.selection';
 const FIRST_BLOCK_ID = 'form.first';
 
 /** The clusters that a submitted picker selects, or error messages by block ID. */
-type PickerResult = ClusterSelection | { readonly errors: Record<string, string> };
+type PickerResult =
+  | { readonly kind: 'valid'; readonly selection: ClusterSelection }
+  | { readonly kind: 'invalid'; readonly errors: Record<string, string> };
 
 /**
  * Renders the modal in which a user selects clusters.
@@ -84,10 +86,11 @@ export function parsePickedClusters(state: ViewState): PickerResult {
 
   const [ocpName = '', ...otherOcpNames] = uniq(selections.map((selection) => selection.ocp));
   if (ocpName === '' || otherOcpNames.length > 0) {
-    return { errors: { [PICKER_ID]: 'Select one or more clusters from the same OCP.' } };
+    return { kind: 'invalid', errors: { [PICKER_ID]: 'Select one or more clusters from the same OCP.' } };
   }
 
-  return { ocp: ocpName, clusters: selections.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
+  const clusters = selections.flatMap((selection) => selection.clusters ?? []);
+  return { kind: 'valid', selection: { ocp: ocpName, clusters, withStandbys: true } };
 }
 
 /** Renders the picker as "Select all" fills it: the user can edit the list and choose the first cluster. */
@@ -133,15 +136,15 @@ export function parseFilledPicker(state: ViewState, preselection: Preselection):
   const isSelected = (cluster: ClusterSummary) => keys.includes(getClusterKey(cluster));
   const migrations = groupWithStandbys(listed.filter(isSelected), listed);
   const error = validateSelection(migrations, isSelected);
-  if (error !== undefined) return { errors: { [SELECTION_BLOCK_ID]: error } };
+  if (error !== undefined) return { kind: 'invalid', errors: { [SELECTION_BLOCK_ID]: error } };
 
   if (firstKey !== undefined && !keys.includes(firstKey)) {
     const message = `${firstKey} is not in the list above. Add it, or choose another cluster.`;
-    return { errors: { [FIRST_BLOCK_ID]: message } };
+    return { kind: 'invalid', errors: { [FIRST_BLOCK_ID]: message } };
   }
 
   const clusters = orderMigrations(migrations, resources, firstKey).flat().map(getClusterKey);
-  return { ocp, clusters, withStandbys: true };
+  return { kind: 'valid', selection: { ocp, clusters, withStandbys: true } };
 }
 
 function renderClusterSelect(field: InputOptions, options: PlainTextOption[], selected?: readonly string[]) {

@@ -138,7 +138,7 @@ async function loadInfoModal(
   if (action === 'task') {
     const report = await slack.engine.fetchTaskReport(request);
     // If the OCP cannot be read, the modal shows the error together with the task's last observed state.
-    const error = 'error' in report ? reportError(slack, 'task view', report.error) : undefined;
+    const error = report.kind === 'stale' ? reportError(slack, 'task view', report.error) : undefined;
     return formatTask(view, { ...report, error });
   }
 

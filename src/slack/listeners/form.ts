@@ -68,15 +68,15 @@ export async function handlePickerSubmission(
 
   // Only the picker that "Select all" has filled has a preselection, and its inputs differ from the empty one's.
   const { preselection } = session;
-  const selection =
+  const picked =
     preselection === undefined
       ? parsePickedClusters(view.state.values)
       : parseFilledPicker(view.state.values, preselection);
-  if ('errors' in selection) return ack({ response_action: 'errors', errors: selection.errors });
+  if (picked.kind === 'invalid') return ack({ response_action: 'errors', errors: picked.errors });
 
   // Loading the clusters may take longer than Slack waits for the ack.
   await ackWithPlaceholder(slack, { ack, view }, renderLoadingView());
-  await populateForm(slack, view.id, { ...session, selection });
+  await populateForm(slack, view.id, { ...session, selection: picked.selection });
 }
 
 /** Renders the form again for a new choice. The user's input is preserved, because the fields keep their IDs. */

@@ -112,7 +112,7 @@ function chooseStart(
 function fetchFacts(engine: Engine, source: string, keys: readonly string[]): Promise<ClusterFacts[]> {
   const fetchCluster = async (key: string) => {
     const selected = await engine.fetchSelectedFacts(source, [key], false);
-    const [facts] = 'migrations' in selected ? selected.migrations.flat() : [];
+    const [facts] = selected.kind === 'facts' ? selected.migrations.flat() : [];
     if (facts === undefined) throw new Error(`OCP ${source} does not list ${key}.`);
     return facts;
   };

@@ -1,7 +1,7 @@
 /**
  * Reading the facts of the clusters that a user has selected in OCP hz, through the engine's port.
  *
- * A request may contain at most MAX_CLUSTERS_PER_REQUEST clusters. Above that, the selection is returned as `tooMany`.
+ * A request may contain at most MAX_CLUSTERS_PER_REQUEST clusters. Above that, the selection is returned as `too-many`.
  * Otherwise their details are read, which fails with `not-listed` here, because the example cluster has just vanished.
  */
 import { describe, expect, it } from 'vitest';
@@ -37,6 +37,9 @@ describe('the facts of selected clusters', () => {
   it('are not read for a selection above the limit', async () => {
     const count = MAX_CLUSTERS_PER_REQUEST + 1;
 
-    expect(await selectVanishedCluster(count)).toEqual({ tooMany: Array(count).fill(ORDERS_CLUSTER) });
+    expect(await selectVanishedCluster(count)).toEqual({
+      kind: 'too-many',
+      clusters: Array(count).fill(ORDERS_CLUSTER),
+    });
   });
 });

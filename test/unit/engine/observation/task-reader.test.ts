@@ -10,7 +10,7 @@ describe('the task report', () => {
   it('is about the first migration, and has no task, if none has started', async () => {
     const { engine, request } = await createIdleEngine(buildRequest(TWO_MIGRATIONS).approve());
 
-    expect(await fetchTaskReport(engine, request)).toEqual({ migrationIndex: 0 });
+    expect(await fetchTaskReport(engine, request)).toEqual({ kind: 'current', migrationIndex: 0 });
   });
 
   it("has the source's task during a move-out, with host names instead of addresses", async () => {

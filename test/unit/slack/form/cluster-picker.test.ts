@@ -37,7 +37,7 @@ describe('the filled picker', () => {
   it.each([1, 50])(
     'accepts an edited list of length %i, because a request holds 1 to 50 clusters',
     (count) => {
-      expect(parseList(keys.slice(0, count))).toHaveProperty('clusters.length', count);
+      expect(parseList(keys.slice(0, count))).toHaveProperty('selection.clusters.length', count);
     },
   );
 
@@ -58,7 +58,10 @@ describe('the empty picker', () => {
   it('accepts clusters of one OCP in the order of selection, and asks for their standbys', () => {
     const picked = parsePicks({ ocp: 'sh', clusters: ['b:1'] }, { ocp: 'sh', clusters: ['a:1'] });
 
-    expect(picked).toEqual({ ocp: 'sh', clusters: ['b:1', 'a:1'], withStandbys: true });
+    expect(picked).toEqual({
+      kind: 'valid',
+      selection: { ocp: 'sh', clusters: ['b:1', 'a:1'], withStandbys: true },
+    });
   });
 
   it('rejects clusters of two OCPs, because a request has one source', () => {
