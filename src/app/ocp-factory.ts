@@ -56,13 +56,13 @@ export async function openOcps(
     });
   }
 
-  const clients = config.ocps.map((connection) =>
+  const handles = config.ocps.map((connection) =>
     createOcpClient(connection, { ...options, transport: createTransport?.(connection) }),
   );
   return {
-    ocps: clients.map(({ ocp }) => ocp),
+    ocps: handles.map(({ client }) => client),
     async stop() {
-      await Promise.all(clients.map(({ close }) => close()));
+      await Promise.all(handles.map(({ close }) => close()));
     },
   };
 }

@@ -75,7 +75,7 @@ async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
 
   // Practice mode is checked against the real OCPs, which its configuration makes read-only.
   const ocps = config.ocps.map(
-    (connection) => createOcpClient(connection, { monotonicClock: systemMonotonicClock }).ocp,
+    (connection) => createOcpClient(connection, { monotonicClock: systemMonotonicClock }).client,
   );
 
   const checks = createDiagnosticChecks({

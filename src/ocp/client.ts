@@ -23,7 +23,7 @@ const VERSION_CACHE_MS = 5 * 60_000;
 
 /** An `OcpClient` together with a function that closes its connections. */
 export interface OcpClientHandle {
-  readonly ocp: OcpClient;
+  readonly client: OcpClient;
   close(): Promise<void>;
 }
 
@@ -66,7 +66,7 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
     ...createTakeoverApi(api, lists),
     ...createBackupApi(api, { lists, fetchVersion: fetchCachedVersion, monotonicClock }),
   };
-  return { ocp: client, close: api.close };
+  return { client, close: api.close };
 }
 
 const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });

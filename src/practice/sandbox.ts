@@ -116,7 +116,7 @@ async function openSandbox(
 
   return {
     client: {
-      ...createOcpClient({ ...connection, name }, { monotonicClock, transport }).ocp,
+      ...createOcpClient({ ...connection, name }, { monotonicClock, transport }).client,
       notice: 'Practice mode: no real cluster is changed, and any password is accepted.',
       formatImportInstructions: async (fileName: string) => formatDecryptionInstructions(fileName),
     },

@@ -29,12 +29,12 @@ export async function openOcpSimulator(options: OcpSimulatorOptions): Promise<Oc
       ? 'console'
       : { path: `${CREDENTIAL_EXPORT_PATH}?clusterId={clusterId}` },
   };
-  const { ocp } = createOcpClient(connection, {
+  const { client } = createOcpClient(connection, {
     monotonicClock: options.clock,
     transport: createInProcessTransport(backend),
   });
   // In-process requests are fast enough that the cached view is not needed.
-  const { recent: _recent, ...uncachedClient } = ocp;
+  const { recent: _recent, ...uncachedClient } = client;
   return {
     ...backend,
     ocp: {

@@ -120,7 +120,7 @@ function createFormModel(
     requiredApprovals,
     approverGroups: approvers?.groups ?? [],
     values: { start: getDefaultStart(schedulePolicy), ...values, target },
-    ocp: source,
+    source,
   };
 }
 

@@ -41,7 +41,7 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     approvers,
     start,
     requiredApprovals: form.requiredApprovals,
-    source: form.ocp.name,
+    source: form.source.name,
     excluded: [...form.excluded],
     proxies: listFormProxies(form),
     ...toSpecFlags(form),
@@ -63,7 +63,7 @@ function toSpecFlags(form: FormModel): SpecFlags {
   const flags: SpecFlags = {};
   if (shouldRetainAddresses(form)) flags.keepClusterInfo = true;
   if (form.takeoverRequirements?.isOcpEmpty) flags.isTargetEmpty = true;
-  if (form.ocp.needsManualExport) flags.exportedInConsole = true;
+  if (form.source.needsManualExport) flags.exportedInConsole = true;
   if (hasCanary(form)) flags.pauseAfterFirst = true;
   return flags;
 }
@@ -119,7 +119,7 @@ export function toRequestPreview(form: FormModel): RequestView {
   return {
     now,
     timezone,
-    isDemo: form.ocp.isDemo,
+    isDemo: form.source.isDemo,
     spec,
     status: deriveRequestStatus(request, {}, { ...schedulePolicy, now }),
   };

@@ -112,6 +112,6 @@ function excludeRejectedClusters(form: FormModel, rejections: readonly ClusterRe
   };
 }
 
-function rejectTarget({ ocp }: FormModel, failure: Failure | undefined): ModalResponse {
-  return rejectInputs({ [TARGET_OCP_BLOCK_ID]: formatTargetRejection(ocp.name, failure) });
+function rejectTarget({ source }: FormModel, failure: Failure | undefined): ModalResponse {
+  return rejectInputs({ [TARGET_OCP_BLOCK_ID]: formatTargetRejection(source.name, failure) });
 }

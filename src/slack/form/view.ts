@@ -30,7 +30,7 @@ export function renderForm(form: FormModel): RenderedModal {
     ...buildSections(formatIntro(form, toRequestPreview(form)), { maxBlocks: 20 }),
     ...listVisibleFields(form).flatMap((field) => field.render(form)),
   ];
-  const { notice } = form.ocp;
+  const { notice } = form.source;
   if (notice !== undefined) blocks.push(buildContextBlock(escapeText(notice, 1_000)));
 
   // While the target cannot take the clusters over, submitting only loads the form again.

@@ -60,15 +60,15 @@ async function serveAndConnect(simulator: OcpSimulator, login: OcpConnection['lo
     login,
     credentialExport: { path: EXPORT_PATH_TEMPLATE },
   };
-  const client = createOcpClient(connection, {
+  const { client, close } = createOcpClient(connection, {
     monotonicClock: clock,
     limits: { ...DEFAULT_HTTP_LIMITS, pageSize: 4 },
     onCall: () => undefined,
   });
   return {
-    ocp: client.ocp,
+    ocp: client,
     async stop() {
-      await client.close();
+      await close();
       await server.stop();
     },
   };

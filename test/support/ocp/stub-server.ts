@@ -58,9 +58,9 @@ export async function startStubOcpServer(
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   const port = typeof address === 'object' && address !== null ? address.port : 0;
-  const clients: OcpClientHandle[] = [];
+  const handles: OcpClientHandle[] = [];
   onTestFinished(async () => {
-    await Promise.all(clients.map(({ close }) => close()));
+    await Promise.all(handles.map(({ close }) => close()));
     server.close();
     server.closeAllConnections();
   });
@@ -73,13 +73,13 @@ export async function startStubOcpServer(
       const url = new URL(`${tls === undefined ? 'http://127.0.0.1' : 'https://localhost'}:${port}`);
       const login = { kind: 'access key', id: 'AK', secret: 'secret-half-of-the-key' } as const;
       const connection: OcpConnection = { name: 'hz', url, login, credentialExport: 'console', ...overrides };
-      const client = createOcpClient(connection, {
+      const handle = createOcpClient(connection, {
         monotonicClock: { now },
         limits: { ...FAST_LIMITS, ...limits },
         onCall: (call) => loggedCalls.push(call),
       });
-      clients.push(client);
-      return client;
+      handles.push(handle);
+      return handle;
     },
   };
 }
@@ -92,7 +92,8 @@ export async function stubOcp(
 ) {
   const server = await startStubOcpServer(handlers);
   const clock = { nowMs: 1_000_000 };
-  return { ...server, ...server.createClient(overrides, limits, () => new Date(clock.nowMs)), clock };
+  const { client, close } = server.createClient(overrides, limits, () => new Date(clock.nowMs));
+  return { ...server, ocp: client, close, clock };
 }
 
 /** Closes the connection without a response. */

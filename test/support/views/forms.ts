@@ -40,7 +40,7 @@ export function buildForm(
     timezone: 'UTC',
     selection: { ocp: 'hz', clusters: keys },
     values: { start: { kind: 'on-approval' }, target: target ?? MANUAL_TAKEOVER },
-    ocp: { name: 'hz' },
+    source: { name: 'hz' },
     migrations,
     excluded: [],
     loadedClusters: { migrations, excluded: [] },

@@ -196,7 +196,7 @@ describe("the problems in an OCP's responses", () => {
   ])('$title', async ({ path, reply, problem }) => {
     const server = await startStubOcpServer({ ...HEALTHY_HANDLERS, [path]: reply });
 
-    const report = (await findReadProblems(server.createClient().ocp)).join('\n');
+    const report = (await findReadProblems(server.createClient().client)).join('\n');
 
     expect(report).toMatch(problem);
     expect(report).not.toContain(SECRET);

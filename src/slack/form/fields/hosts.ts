@@ -72,7 +72,7 @@ function renderUndeletableHosts(form: FormModel): KnownBlock[] {
   }
   if (entriesByAddress.size === 0) return [];
 
-  const text = `Staying in OCP ${form.ocp.name}: ${joinItems([...entriesByAddress.values()])}`;
+  const text = `Staying in OCP ${form.source.name}: ${joinItems([...entriesByAddress.values()])}`;
   return buildSections([text], { maxBlocks: 3 });
 }
 
@@ -118,7 +118,7 @@ function formatRetention(
 
   const services = stayingServices.map(({ type, name, ocp: ocpName }) => {
     const service = `${SERVICE_LABELS[type] ?? escapeText(type, 40)} ${formatCode(name)}`;
-    return ocpName === form.ocp.name ? service : `${service} in OCP ${ocpName}`;
+    return ocpName === form.source.name ? service : `${service} in OCP ${ocpName}`;
   });
   return `also runs ${joinItems(services)}`;
 }
@@ -133,11 +133,11 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
   const hosts = listDeletableHosts(form);
   if (hosts.length === 0) return [];
 
-  const source = form.ocp.name;
+  const sourceName = form.source.name;
   const retainedAddresses = hosts.filter((host) => isHostRetained(form, host)).map(({ address }) => address);
   const deletedCount = hosts.length - retainedAddresses.length;
   const reassurance = selectPlural(deletedCount, 'The server keeps running.', 'The servers keep running.');
-  const countText = `${formatCount(deletedCount, 'host')} will be deleted from OCP ${source}'s inventory. ${reassurance}`;
+  const countText = `${formatCount(deletedCount, 'host')} will be deleted from OCP ${sourceName}'s inventory. ${reassurance}`;
 
   if (hosts.length > MAX_LISTED_HOSTS) return [buildSection(countText)];
 
@@ -147,7 +147,7 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
 
   // There are too many for checkboxes. Without a target, the user selects the exceptions: the hosts to keep.
   if (form.takeoverRequirements === undefined) {
-    const field = { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${source}`, optional: true };
+    const field = { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${sourceName}`, optional: true };
     const select = buildMultiSelect('retained-hosts', hosts.map(toHostOption), retainedAddresses);
     return [buildSection(countText), buildInput(field, select)];
   }
@@ -174,7 +174,7 @@ function renderHostCheckboxes(
   const canRetainAll = form.takeoverRequirements === undefined || hosts.every(isOffline);
   const field = {
     id: HOSTS_BLOCK_ID,
-    label: `Delete hosts from OCP ${form.ocp.name}`,
+    label: `Delete hosts from OCP ${form.source.name}`,
     hint: formatCheckboxHint(form, hosts),
     optional: canRetainAll,
   };
@@ -183,8 +183,8 @@ function renderHostCheckboxes(
 
 /** Says what a checked box does, and which boxes {@link validateHosts} requires. */
 function formatCheckboxHint(form: FormModel, hosts: readonly Host[]): string {
-  const { ocp, takeoverRequirements } = form;
-  const effect = `This only removes them from OCP ${ocp.name}'s inventory. The servers keep running.`;
+  const { source, takeoverRequirements } = form;
+  const effect = `This only removes them from OCP ${source.name}'s inventory. The servers keep running.`;
   if (takeoverRequirements === undefined || hosts.every(isOffline)) return effect;
 
   const required = hosts.some(isOffline) ? 'All online hosts' : 'All hosts';
@@ -225,7 +225,7 @@ function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
  * OceanBase requires the hosts to be deleted before another OCP takes their cluster over.
  */
 export function validateHosts(state: ViewState, form: FormModel): string | undefined {
-  const { takeoverRequirements, ocp } = form;
+  const { takeoverRequirements, source } = form;
   if (takeoverRequirements === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;
 
   const retained = parseRetainedHosts(state, form);
@@ -234,5 +234,5 @@ export function validateHosts(state: ViewState, form: FormModel): string | undef
   );
   if (!retainsOnlineHost) return undefined;
 
-  return `Select every host that is online. OCP ${takeoverRequirements.ocp} can take a cluster over only after its hosts are deleted from OCP ${ocp.name}'s inventory.`;
+  return `Select every host that is online. OCP ${takeoverRequirements.ocp} can take a cluster over only after its hosts are deleted from OCP ${source.name}'s inventory.`;
 }

@@ -70,7 +70,7 @@ describe('a write', () => {
     const handler = vi.fn(replyWithPage([]));
     const { createClient, port } = await startStubOcpServer(handler);
     const login = { kind: 'access key', id: 'key-id', secret: 'key-secret' } as const;
-    await createClient({ url: new URL(`http://127.0.0.1:${port}${basePath}`), login }).ocp.retryTask(7);
+    await createClient({ url: new URL(`http://127.0.0.1:${port}${basePath}`), login }).client.retryTask(7);
     return handler.mock.lastCall?.[1];
   }
 
@@ -172,7 +172,7 @@ describe('a connection that fails', () => {
     },
   ])('$title', async ({ serverCert, trustedCert, host, advice }) => {
     const { createClient, port } = await startStubOcpServer({}, { key, cert: serverCert });
-    const { ocp } = createClient({ ca: trustedCert, url: new URL(`https://${host}:${port}`) });
+    const { client: ocp } = createClient({ ca: trustedCert, url: new URL(`https://${host}:${port}`) });
 
     await expect(ocp.retryTask(7)).rejects.toMatchObject({
       ...UNSENT_CALL,
@@ -203,7 +203,7 @@ describe('a private CA', () => {
     const connect = vi.fn(tls.connect);
     replaceBuiltin(tls, 'connect', connect);
 
-    await createClient({ ca: cert }).ocp.retryTask(7);
+    await createClient({ ca: cert }).client.retryTask(7);
 
     expect(connect.mock.lastCall?.[0]).toHaveProperty('ca', [...tls.rootCertificates, cert]);
   });
@@ -214,7 +214,7 @@ describe('a private CA', () => {
     const connect = vi.fn(tls.connect);
     replaceBuiltin(tls, 'connect', connect);
 
-    await createClient({ proxy: url, ca: cert }).ocp.retryTask(7);
+    await createClient({ proxy: url, ca: cert }).client.retryTask(7);
 
     expect(tunnels).toEqual([`localhost:${port}`]);
     expect(connect.mock.lastCall?.[0]).toHaveProperty('ca', [...tls.rootCertificates, cert]);
@@ -276,8 +276,8 @@ describe('a proxy', () => {
 
     // A write sent through the released tunnel would arrive before these two direct reads complete.
     releasePendingTunnels();
-    await createClient().ocp.fetchTask(1);
-    await createClient().ocp.fetchTask(2);
+    await createClient().client.fetchTask(1);
+    await createClient().client.fetchTask(2);
     expect(requests).toEqual(['GET /api/v2/tasks/instances/1', 'GET /api/v2/tasks/instances/2']);
 
     // The write had two minutes, and each read 20 seconds.
