@@ -5,7 +5,12 @@ import { SlackError } from '../../ports/errors.ts';
 import type { MessageContent } from '../text/blocks.ts';
 import { getRetryAfterSeconds, isResponseLost } from './errors.ts';
 
-/** Below Slack's limits of 60 and 50, because network jitter can bunch calls together. */
+/**
+ * Below Slack's limits of 60 and 50, because network jitter can bunch calls together. `chat.postMessage` allows about
+ * one message per second per channel, and `chat.update` is in Tier 3, which allows at least 50 calls per minute.
+ *
+ * https://docs.slack.dev/apis/web-api/rate-limits
+ */
 const POSTS_PER_MINUTE = 55;
 const EDITS_PER_MINUTE = 45;
 

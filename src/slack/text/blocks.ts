@@ -192,7 +192,12 @@ export function formatLink(url: string | undefined, label: string): string {
   return url === undefined ? label : `<${url.replaceAll('&', '&amp;')}|${label}>`;
 }
 
-/** How many full sections a message can have. Slack rejects one of more than about 11,000 characters. */
+/**
+ * How many full sections a message can have. Slack does not document a limit for their total length, but users report
+ * `msg_blocks_too_long` at about 11,300 characters of text. Three sections of 3,000 stay below that, and four do not.
+ *
+ * https://github.com/slackapi/bolt-js/issues/2867
+ */
 export const MAX_MESSAGE_SECTIONS = 3;
 
 /** Leaves room in every section for the line that counts the omitted lines. */

@@ -13,7 +13,11 @@ import { ACTION_TEXTS, formatCardActionLabel } from '../../text/actions.ts';
 import { buildButton, buildOption } from '../../text/blocks.ts';
 import { compact } from '../../text/mrkdwn.ts';
 
-/** Slack's limit for an overflow menu. */
+/**
+ * Slack's limit for an overflow menu.
+ *
+ * https://docs.slack.dev/reference/block-kit/block-elements/overflow-menu-element/
+ */
 const MAX_MENU_ITEMS = 5;
 /** The actions that are dropped, in this order, if the menu is too long. No override is among them. */
 const DROPPABLE_ACTIONS: readonly CardAction[] = [
