@@ -25,14 +25,30 @@ interface ControlQuery {
 export async function handleQuery(query: ControlQuery): Promise<ControlApiError | undefined> {
   const { workspace, response, url } = query;
   const path = url.pathname.slice('/local/'.length);
-  if (path === 'events') return void workspace.events.add(response);
-  if (path === 'log') return void sendJson(response, workspace.log);
-  if (path === 'ocps') return void sendJson(response, { panel: await workspace.ocpPanel?.loadSnapshot() });
+
+  if (path === 'events') {
+    workspace.events.add(response);
+    return undefined;
+  }
+  if (path === 'log') {
+    sendJson(response, workspace.log);
+    return undefined;
+  }
+  if (path === 'ocps') {
+    sendJson(response, { panel: await workspace.ocpPanel?.loadSnapshot() });
+    return undefined;
+  }
+
   const userId = url.searchParams.get('as');
   const user = userId === null ? [...workspace.users.values()][0] : workspace.users.get(userId);
   if (!user) return new ControlApiError('`as` must be the ID of a user in the workspace.');
-  if (path === 'workspace') return void sendJson(response, toWorkspaceSnapshot(workspace, user));
+
+  if (path === 'workspace') {
+    sendJson(response, toWorkspaceSnapshot(workspace, user));
+    return undefined;
+  }
   if (path === 'history') return serveHistory(query, user);
+
   const fileId = /^files\/(\w+)$/.exec(path)?.[1];
   return fileId ? serveDownload(query, user, fileId) : new ControlApiError('Unknown endpoint.', 404);
 }
@@ -49,7 +65,9 @@ function serveHistory(
     .list(channel.id)
     .filter(({ visibleTo = user.id }) => visibleTo === user.id)
     .map((message) => toMessageSnapshot(workspace, message));
-  return void sendJson(response, { messages });
+
+  sendJson(response, { messages });
+  return undefined;
 }
 
 function serveDownload(
@@ -65,13 +83,15 @@ function serveDownload(
   if (!file?.content || !isVisible) {
     return new ControlApiError('File not found, or not visible to this user.', 404);
   }
-  return void sendResponse(response, file.content, {
+
+  sendResponse(response, file.content, {
     headers: {
       'content-type': 'application/octet-stream',
       'content-disposition': `attachment; filename*=UTF-8''${encodeURIComponent(file.name)}`,
       'content-security-policy': "default-src 'none'; sandbox",
     },
   });
+  return undefined;
 }
 
 function toWorkspaceSnapshot(workspace: Workspace, user: SimulatedUser): WorkspaceSnapshot {
