@@ -89,14 +89,15 @@ function listSoughtClusters(
   { request, migration, isForAction }: PlannerContext,
   reports: readonly PresenceReport[],
 ): readonly ClusterSpec[] {
-  // Normally, a cluster that the source or the target has is not sought elsewhere. There are two exceptions. Before a
-  // user's action, every OCP is asked, so that the user learns which ones cannot rule out a second manager. And a third
+  // Normally, a cluster that the source or the target has is not sought elsewhere. But an operator must know of a second
+  // manager, so every OCP is asked before a user's action, and while a migration in progress is stalled. And a third
   // OCP that an operator has continued without may come back with a cluster, even if the target has it by then.
+  const isStalled = mayHaveLeftSource(migration) && migration.stallReason !== undefined;
   const { source, target } = request.spec;
   const isThirdOcpDoubted = migration.history.doubtedOcps?.some(
     (ocpName) => ocpName !== source && ocpName !== target,
   );
-  if (isForAction || isThirdOcpDoubted) return migration.clusterSpecs;
+  if (isForAction || isStalled || isThirdOcpDoubted) return migration.clusterSpecs;
 
   // Otherwise, only those that may be in neither the source nor the target are sought. An unknown location counts only
   // once the migration is in progress. Before that, it is just an outage of one of the two.

@@ -86,4 +86,16 @@ export const REGRESSIONS = {
       { on: 'move-out-sent', do: 'restart', seconds: 1 },
     ],
   },
+
+  // Someone takes the cluster over in bj while Moveout cannot reach that OCP, so sh takes it over too. The migration then
+  // stalls on the backups of loyalty. Once bj is back, Moveout must name both OCPs (`showsEveryManager`).
+  'shows a second manager in a third OCP while the migration is stalled on its backups': {
+    setup: { requests: [{ migrations: ['loyalty'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-succeeded', do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 100 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'stalled', do: 'wait', seconds: 600 },
+    ],
+  },
 } satisfies Record<string, Scenario>;
