@@ -24,13 +24,13 @@ export class MemoryKeeper {
   }
 
   /** Forgets what the migration's events have made obsolete since the previous call. */
-  forgetOutdated(): void {
+  catchUpWithEvents(): void {
     const context = this.#getContext();
     const { migration } = context;
     const previousHistory = this.state.migration?.history;
     this.#set({ migration, watchedSince: getWatchStart(context) });
 
-    // `changeSeq` is the event that began the current step. If it is a new one, the previous step's timers are obsolete.
+    // A new step has begun, so the previous one's timers are obsolete.
     if (previousHistory?.changeSeq !== migration.history.changeSeq) {
       this.noteProgress();
       this.#set({ recheckTimerStartedAt: undefined, dueAt: undefined });
@@ -40,14 +40,13 @@ export class MemoryKeeper {
     // the time already spent at the current step is taken from the events.
     if (previousHistory === undefined) this.#set({ waitBeforeRestartMs: getStoredWaitMs(context) });
 
-    // `decisionSeq` is the last decision of an operator. A new one ends the backoff, and may waive sightings. The memory
-    // has its own copy of the sightings, with those that are not stored yet, so the waived ones are dropped there too.
+    // An operator's new decision ends the backoff. It may also waive sightings, including those that are not stored yet.
     if (previousHistory?.decisionSeq !== migration.history.decisionSeq) {
       const sightings = this.state.sightings?.filter(({ ocp }) => !migration.waivedOcps?.includes(ocp));
       this.#set({ backoff: undefined, sightings });
     }
 
-    // A doubted rejection matters only while it is unknown whether the move-out has started, which is the state `sent`.
+    // A doubted rejection matters only while it is unknown whether the move-out has started.
     if (migration.operation.kind !== 'sent') this.#set({ doubtedRejection: undefined });
   }
 
@@ -102,12 +101,26 @@ export class MemoryKeeper {
     this.#set({ dueAt: this.#getContext().monotonicMs + waitMs });
   }
 
-  startTimer(timer: 'recoverySentAt' | 'recheckTimerStartedAt'): void {
-    this.#set({ [timer]: this.#getContext().monotonicMs });
+  endDelay(): void {
+    this.#set({ delay: undefined });
   }
 
-  stopTimer(timer: 'recoverySentAt' | 'delay' | 'backoff'): void {
-    this.#set({ [timer]: undefined });
+  endBackoff(): void {
+    this.#set({ backoff: undefined });
+  }
+
+  /** Begins the wait until a blocked migration's checks are repeated. */
+  startRecheckTimer(): void {
+    this.#set({ recheckTimerStartedAt: this.#getContext().monotonicMs });
+  }
+
+  /** Begins the time in which a task that OCP still reports as failed does not stall the migration again. */
+  startRecoveryGrace(): void {
+    this.#set({ recoverySentAt: this.#getContext().monotonicMs });
+  }
+
+  endRecoveryGrace(): void {
+    this.#set({ recoverySentAt: undefined });
   }
 
   #set(changes: MigrationMemory): void {

@@ -1,0 +1,62 @@
+/** Exports the credentials that a move-out deletes from the source, and sends them to the requester. */
+
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { getFailureDescription } from '../../domain/failure/failure.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import type { CheckedCluster } from '../../domain/steps/preparation.ts';
+import { PreconditionError } from '../../ports/errors.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
+import type { EngineContext } from '../context.ts';
+import { UnknownFactError } from '../observation/unknown-fact.ts';
+import { loadRequestSecrets } from '../secrets/request-secrets.ts';
+import type { Attempt } from './attempt.ts';
+import { send } from './calls.ts';
+
+/**
+ * Sends the requester each cluster's credential file, unless they have it or have exported it in the console.
+ *
+ * @throws {UnknownFactError} If a delivery fails, so that it is retried. A rejected one blocks the migration instead.
+ */
+export async function deliverCredentials(
+  attempt: Attempt,
+  checkedClusters: readonly CheckedCluster[],
+): Promise<'delivered' | 'blocked'> {
+  const { source, exportedInConsole } = attempt.request.spec;
+  if (exportedInConsole) return 'delivered';
+
+  for (const checked of checkedClusters) {
+    const cluster = getClusterKey(checked.clusterSpec);
+    if (cluster in attempt.migration.history.credentialFiles) continue;
+
+    const result = await send(attempt, source, (client, engine) =>
+      exportAndDeliver(engine, attempt.request, client, checked),
+    );
+    if (result.outcome === 'rejected') {
+      const failure = getFailureDescription(result.failure);
+      await attempt.storeResponse({ type: 'stalled', reason: 'blocked', failure });
+      return 'blocked';
+    }
+    if (result.outcome !== 'accepted') throw new UnknownFactError(result.failure);
+    await attempt.storeResponse({ type: 'credentials-delivered', cluster, file: result.value });
+  }
+  return 'delivered';
+}
+
+/** Delivers one cluster's credential file, and returns its name. */
+async function exportAndDeliver(
+  engine: EngineContext,
+  request: MigrationRequest,
+  client: OcpClient,
+  { clusterSpec, facts }: CheckedCluster,
+): Promise<string> {
+  // OCP encrypts the exported credentials with the request's key.
+  const { key } = await loadRequestSecrets(engine.secretStore, request.id);
+  if (key === undefined) throw new PreconditionError({ cause: { code: 'encryption-key-lost' } });
+  const { name, bytes } = await client.exportCredentials(facts.cluster, key);
+
+  // The requester gets the file in Slack, with instructions for importing it.
+  const file = { name: `${request.id}-${name}`, bytes };
+  const instructions = await client.formatImportInstructions(file.name);
+  await engine.delivery.deliver(request, clusterSpec, file, instructions);
+  return file.name;
+}
