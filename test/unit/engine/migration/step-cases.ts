@@ -5,46 +5,46 @@
 
 import { expect, it } from 'vitest';
 import { createIdleEngine } from '../../../support/app/idle-engine.ts';
-import type { PlannerSituation } from './situation.ts';
+import { type ExpectedEffect, getEffectName } from './effects.ts';
+import type { StepSituation } from './situation.ts';
 import { StepRunner } from './step-runner.ts';
-import { type ExpectedStep, getStepName } from './steps.ts';
 
 /** One or more passes of the planner. */
-export interface PlannerPasses {
+export interface Passes {
   /** The situation of the first pass. */
-  readonly given: PlannerSituation;
+  readonly given: StepSituation;
   /**
    * What changes before each further pass. Everything else stays as it was, except for `response` and
    * `isRestarted`. The events that a pass plans are stored, and the planner keeps its memory unless it is restarted.
    */
-  readonly later?: readonly PlannerSituation[];
+  readonly later?: readonly StepSituation[];
 }
 
-interface PlanRow extends PlannerPasses {
+interface StepCase extends Passes {
   readonly title: string;
   /** Every step of the last pass, in order. */
-  readonly plans: readonly ExpectedStep[];
+  readonly effects: readonly ExpectedEffect[];
 }
 
 /** Defines one test for each row. */
-export function testPlans(rows: readonly PlanRow[]): void {
-  for (const { title, plans, ...passes } of rows) {
+export function testSteps(cases: readonly StepCase[]): void {
+  for (const { title, effects: expected, ...passes } of cases) {
     it(title, async () => {
-      const { steps } = await runPlanner(passes);
+      const { effects } = await runPasses(passes);
 
       // The plan must have exactly these steps, in this order. A string is compared with the step's name only. An
       // object matches partially, at any depth, but an array in it must have the same length. A field that is expected
       // to be `undefined` must exist with that value, so a step that omits the field does not match.
-      const actual = steps.map((step, index) =>
-        typeof plans[index] === 'string' ? getStepName(step) : step,
+      const actual = effects.map((effect, index) =>
+        typeof expected[index] === 'string' ? getEffectName(effect) : effect,
       );
-      expect(actual).toMatchObject(plans);
+      expect(actual).toMatchObject(expected);
     });
   }
 }
 
 /** Runs the passes, and returns the result of the last one. */
-export async function runPlanner({ given, later = [] }: PlannerPasses): Promise<StepRunner> {
+export async function runPasses({ given, later = [] }: Passes): Promise<StepRunner> {
   const runner = new StepRunner((await createIdleEngine()).engine);
   for (const change of [given, ...later]) await runner.runPass(change);
   return runner;

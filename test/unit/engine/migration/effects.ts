@@ -17,51 +17,51 @@ export type RecordedWrite =
   | { kind: 'create-strategy'; clusterId: number; strategy: BackupStrategy };
 
 /** Something that is not an event: a write to an OCP or the secret store, the start of new reads, or a wait. */
-type PlannedAction =
+type CallOrWait =
   | (RecordedWrite & { readonly ocp: string })
   | { readonly kind: 'save-secrets'; readonly secrets: RequestSecrets }
   | { readonly kind: 'read-again' }
   | { readonly kind: 'wait'; readonly waitMs: number };
 
 /** An event to store, which has a `type`, or an action, which has a `kind`. */
-export type PlannedStep = MigrationEvent | PlannedAction;
+export type Effect = MigrationEvent | CallOrWait;
 
-type StepName = MigrationEvent['type'] | PlannedAction['kind'];
+type EffectName = MigrationEvent['type'] | CallOrWait['kind'];
 
 /** Any of the fields of a value, at any depth. */
 export type SomeFields<Value> = {
   readonly [Key in keyof Value]?: SomeFields<Value[Key]> | Value[Key] | undefined;
 };
 
-type NamedFields<Step, Key extends keyof Step> = Step extends unknown
-  ? Pick<Step, Key> & SomeFields<Step>
+type NamedFields<Union, Key extends keyof Union> = Union extends unknown
+  ? Pick<Union, Key> & SomeFields<Union>
   : never;
 
-/** The name of a step, or its name with the fields that a test is about. */
-export type ExpectedStep =
-  | StepName
+/** The name of an effect, or its name with the fields that a test is about. */
+export type ExpectedEffect =
+  | EffectName
   | NamedFields<MigrationEvent, 'type'>
-  | NamedFields<PlannedAction, 'kind'>;
+  | NamedFields<CallOrWait, 'kind'>;
 
-export function getStepName(step: PlannedStep): StepName {
-  return 'type' in step ? step.type : step.kind;
+export function getEffectName(effect: Effect): EffectName {
+  return 'type' in effect ? effect.type : effect.kind;
 }
 
 /** Reads the running task again on the scheduler's next tick. */
-export const POLLS_TASK: ExpectedStep = { kind: 'wait', waitMs: 0 };
+export const POLLS_TASK: ExpectedEffect = { kind: 'wait', waitMs: 0 };
 /** Stores and sends nothing, and looks again in two seconds. */
-export const LOOKS_AGAIN: ExpectedStep = { kind: 'wait', waitMs: 2_000 };
+export const LOOKS_AGAIN: ExpectedEffect = { kind: 'wait', waitMs: 2_000 };
 /** Stores and sends nothing, and looks again in 15 seconds, as a stalled or blocked migration does. */
-export const STAYS_STALLED: ExpectedStep = { kind: 'wait', waitMs: 15_000 };
+export const STAYS_STALLED: ExpectedEffect = { kind: 'wait', waitMs: 15_000 };
 /** Repeats all reads except the prechecks. */
-export const READS_AGAIN: ExpectedStep = 'read-again';
+export const READS_AGAIN: ExpectedEffect = 'read-again';
 
-export const MOVES_OUT: readonly ExpectedStep[] = [
+export const MOVES_OUT: readonly ExpectedEffect[] = [
   READS_AGAIN,
   'save-secrets',
   'operation-intended',
   'move-out',
 ];
-export const TAKES_OVER: readonly ExpectedStep[] = ['operation-intended', 'takeover'];
+export const TAKES_OVER: readonly ExpectedEffect[] = ['operation-intended', 'takeover'];
 /** Ends a stall, and begins a new attempt with new reads. */
-export const STARTS_NEW_ATTEMPT: readonly ExpectedStep[] = ['stall-cleared', READS_AGAIN];
+export const STARTS_NEW_ATTEMPT: readonly ExpectedEffect[] = ['stall-cleared', READS_AGAIN];
