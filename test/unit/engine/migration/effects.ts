@@ -1,4 +1,4 @@
-/** What a migration does, as the tests name it in `plans`. */
+/** What a migration's steps do, as the tests record and expect it. */
 
 import type { BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';
 import type { ClusterIdentity } from '../../../../src/domain/cluster/cluster.ts';
@@ -23,7 +23,7 @@ type CallOrWait =
   | { readonly kind: 'read-again' }
   | { readonly kind: 'wait'; readonly waitMs: number };
 
-/** An event to store, which has a `type`, or an action, which has a `kind`. */
+/** A stored event, which has a `type`, or a call or a wait, which has a `kind`. */
 export type Effect = MigrationEvent | CallOrWait;
 
 type EffectName = MigrationEvent['type'] | CallOrWait['kind'];
@@ -37,7 +37,12 @@ type NamedFields<Union, Key extends keyof Union> = Union extends unknown
   ? Pick<Union, Key> & SomeFields<Union>
   : never;
 
-/** The name of an effect, or its name with the fields that a test is about. */
+/**
+ * The name of an effect, or its name with the fields that a test is about.
+ *
+ * An object matches partially, at any depth, but an array in it must have the same length. A field that is expected to
+ * be `undefined` must exist with that value.
+ */
 export type ExpectedEffect =
   | EffectName
   | NamedFields<MigrationEvent, 'type'>
@@ -56,12 +61,14 @@ export const STAYS_STALLED: ExpectedEffect = { kind: 'wait', waitMs: 15_000 };
 /** Repeats all reads except the prechecks. */
 export const READS_AGAIN: ExpectedEffect = 'read-again';
 
+/** Reads again, saves the backup strategies, stores an intent and sends the move-out. */
 export const MOVES_OUT: readonly ExpectedEffect[] = [
   READS_AGAIN,
   'save-secrets',
   'operation-intended',
   'move-out',
 ];
+/** Stores an intent and sends the takeover. */
 export const TAKES_OVER: readonly ExpectedEffect[] = ['operation-intended', 'takeover'];
 /** Ends a stall, and begins a new attempt with new reads. */
 export const STARTS_NEW_ATTEMPT: readonly ExpectedEffect[] = ['stall-cleared', READS_AGAIN];
