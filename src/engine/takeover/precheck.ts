@@ -23,7 +23,11 @@ import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.
 import { createTimeoutError, type OcpClient, OcpError } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
-import { addSecrets, deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
+import {
+  deleteRejectedSecret,
+  loadRequestSecrets,
+  updateClusterSecrets,
+} from '../secrets/request-secrets.ts';
 
 const GIVE_UP_POLL_MS = 1_000;
 
@@ -242,6 +246,6 @@ export async function precheckWithStoredSecrets(
   if (secondResult.kind === 'failed' || isUndecryptable) return secondResult;
 
   // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
-  await addSecrets(engine.secretStore, request.id, provided.secrets);
+  await updateClusterSecrets(engine, request.id, key, (current) => mergeSecrets(current, provided.secrets));
   return secondResult;
 }

@@ -140,14 +140,14 @@ describe('deleting a secret that OCP sh has definitely rejected for payments', (
 
 describe('saving backup settings', () => {
   it('replaces only the strategy that was read again, and keeps those of other scopes and clusters', async () => {
-    const { secretStore, id } = await createEngineWithSecrets();
+    const { engine, secretStore, id } = await createEngineWithSecrets(buildRequest(TWO_MIGRATIONS));
     const weeklyPay = { scope: 'pay', summary: 'weekly', settings: {}, isKeyMissing: false };
     const weeklyCart = { ...weeklyPay, scope: 'cart' };
     const dailyPay = { ...weeklyPay, summary: 'daily' };
-    await saveBackupSettings(secretStore, id, LOYALTY, [weeklyPay]);
-    await saveBackupSettings(secretStore, id, PAYMENTS, [weeklyPay, weeklyCart]);
+    await saveBackupSettings(engine, id, LOYALTY, [weeklyPay]);
+    await saveBackupSettings(engine, id, PAYMENTS, [weeklyPay, weeklyCart]);
 
-    await saveBackupSettings(secretStore, id, PAYMENTS, [dailyPay]);
+    await saveBackupSettings(engine, id, PAYMENTS, [dailyPay]);
 
     expect(await loadRequestSecrets(secretStore, id)).toEqual({
       ...ALL_SECRETS,
