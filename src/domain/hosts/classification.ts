@@ -1,11 +1,10 @@
 /** Decides for each host whether it may be deleted from the source OCP's inventory. */
-import { uniq } from 'es-toolkit';
+import { uniqBy } from 'es-toolkit';
 import {
   type ClusterIdentity,
   getClusterKey,
   type InventoryHost,
   isOffline,
-  listHostedClusters,
   listManagedClusters,
   listOtherServices,
   type OcpListing,
@@ -13,7 +12,6 @@ import {
   UNREPORTED_ADDRESS,
   UNREPORTED_SERVICES,
 } from '../cluster/cluster.ts';
-import { listHostedProxies } from '../cluster/proxy.ts';
 
 /** A service on a host, and the OCP that manages it. */
 interface HostUser extends Service {
@@ -45,7 +43,7 @@ export type ClassifiableHost = Pick<InventoryHost, 'address' | 'status' | 'servi
  * Decides whether a host may be deleted together with its cluster.
  *
  * OCP forbids deleting a host that runs other services ("Migrate a cluster", Prerequisites).
- * Another OCP may also manage a cluster or an OBProxy on it, so an unreadable OCP makes the result unknown.
+ * Another OCP may also manage a service on it, so an unreadable OCP makes the result unknown.
  */
 export function classifyHost(host: ClassifiableHost, facts: HostFacts): HostDisposition {
   const usedBy = findHostUsers(host, facts);
@@ -72,46 +70,31 @@ export function omitUnreadableThirdOcps(
 
 /** Lists everything that runs on a host besides the cluster that moves out, in the source or in another OCP. */
 function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts): HostUser[] {
-  // The source names the host's services itself. If it has not reported them, the list holds the placeholder
-  // `UNREPORTED_SERVICES`, which is no real service. `listUnreadableOcps` makes such a host unknown instead.
-  const inSource = listOtherServices(host, cluster)
-    .filter(({ type }) => type !== UNREPORTED_SERVICES.type)
-    .map((service) => ({ ...service, ocp: cluster.ocp }));
+  // Another OCP may list the migrating cluster itself, for example as a stale record, which is no other use of the host.
+  const toUsers = (ocp: string, services: readonly Service[]) =>
+    listOtherServices({ services }, cluster)
+      .filter(({ type }) => type !== UNREPORTED_SERVICES.type)
+      .map((service) => ({ ...service, ocp }));
 
-  // Another OCP may manage a cluster or an OBProxy at the same address. It may also list the migrating cluster itself,
-  // for example as a stale record, which is no other use of the host.
-  const otherListings = listings.filter((listing) => listing.ocp !== cluster.ocp);
-  const otherClusters = otherListings.flatMap((listing) =>
-    listClustersOnHost(host.address, listing)
-      .filter((key) => key !== getClusterKey(cluster))
-      .map((name) => ({ type: 'OB_CLUSTER', name, ocp: listing.ocp })),
-  );
-  const otherProxies = otherListings.flatMap((listing) => listProxiesOnHost(host.address, listing));
-
-  return [...inSource, ...otherClusters, ...otherProxies];
-}
-
-function listProxiesOnHost(address: string, listing: OcpListing): HostUser[] {
-  if (listing.kind === 'unreadable') return [];
-  return (listing.hosts ?? [])
-    .filter((host) => host.address === address)
-    .flatMap(listHostedProxies)
-    .map((name) => ({ type: 'OB_PROXY', name, ocp: listing.ocp }));
+  const inOtherOcps = listings
+    .filter((listing) => listing.ocp !== cluster.ocp)
+    .flatMap((listing) => toUsers(listing.ocp, listServicesAt(host.address, listing)));
+  return [...toUsers(cluster.ocp, host.services), ...inOtherOcps];
 }
 
 /**
- * Lists the keys of the clusters that an OCP has at an address. This uses its host list as well as its cluster list,
- * because older cluster lists name only the root servers.
+ * Lists what an OCP runs at an address. A cluster counts if either of the OCP's lists shows it there, because older
+ * cluster lists name only the root servers.
  */
-function listClustersOnHost(address: string, listing: OcpListing): string[] {
+function listServicesAt(address: string, listing: OcpListing): Service[] {
   if (listing.kind === 'unreadable') return [];
-  const byServer = listManagedClusters([listing])
+  const fromClusterList = listManagedClusters([listing])
     .filter(({ addresses }) => addresses.includes(address))
-    .map(getClusterKey);
-  const byService = (listing.hosts ?? [])
+    .map((cluster) => ({ type: 'OB_CLUSTER', name: getClusterKey(cluster) }));
+  const fromHostList = (listing.hosts ?? [])
     .filter((host) => host.address === address)
-    .flatMap(listHostedClusters);
-  return uniq([...byServer, ...byService]);
+    .flatMap(({ services }) => services);
+  return uniqBy([...fromClusterList, ...fromHostList], ({ type, name }) => `${type} ${name}`);
 }
 
 /** Names the OCPs that leave open whether something else runs on a host. */
@@ -126,7 +109,8 @@ function listUnreadableOcps({ services }: ClassifiableHost, { cluster, listings 
   for (const listing of listings) {
     if (listing.ocp === cluster.ocp) continue;
     const isInconclusive =
-      listing.kind === 'unreadable' || listClustersOnHost(UNREPORTED_ADDRESS, listing).length > 0;
+      listing.kind === 'unreadable' ||
+      listServicesAt(UNREPORTED_ADDRESS, listing).some(({ type }) => type === 'OB_CLUSTER');
     if (isInconclusive) ocpNames.push(listing.ocp);
   }
   return ocpNames;

@@ -98,4 +98,15 @@ export const REGRESSIONS = {
       { on: 'stalled', do: 'wait', seconds: 600 },
     ],
   },
+
+  // Seed 551101690. While billing is out of hz, one of its hosts gains a service that only sh lists. Someone takes the
+  // cluster back, and the second move-out must keep that host (`deletesOnlyApprovedIdleHosts`).
+  'keeps a host on which another OCP lists a service that is neither a cluster nor an OBProxy': {
+    setup: { requests: [{ migrations: ['billing'], hasNoTarget: true }], isSourceBare: true },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
+      { on: 'approved', after: 70, do: 'change', change: 'host-shared' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -71,7 +71,7 @@ export function deletesHostsBeforeTakeover(
       services.every(({ type }) => type === 'OCP_AGENT') &&
       !target?.hosts
         .find((host) => host.innerIpAddress === innerIpAddress)
-        ?.services.some(({ type, name }) => type === 'OB_CLUSTER' && name !== subject.key),
+        ?.services.some(({ type, name }) => ['OB_CLUSTER', 'OMS'].includes(type) && name !== subject.key),
   );
   // Moveout believes an empty list once it has asked the source to delete its last hosts.
   const seemedEmpty =

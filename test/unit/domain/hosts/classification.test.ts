@@ -80,18 +80,21 @@ describe('a host, given what the other OCPs list', () => {
     ).toEqual(retainedForGuest);
   });
 
-  it('is retained if another OCP has an OBProxy on it, whatever that OCP runs elsewhere', () => {
-    const hosts = [
-      buildExampleHost(1, [{ type: 'OB_PROXY', name: 'here' }]),
-      buildExampleHost(9, [{ type: 'OB_PROXY', name: 'elsewhere' }]),
-    ];
+  it.each(['OB_PROXY', 'OMS', 'NEVER_HEARD_OF'])(
+    'is retained if another OCP has an %s service on it, whatever that OCP runs elsewhere',
+    (type) => {
+      const hosts = [
+        buildExampleHost(1, [{ type, name: 'here' }]),
+        buildExampleHost(9, [{ type, name: 'elsewhere' }]),
+      ];
 
-    expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters: [], hosts })).toEqual({
-      kind: 'retain',
-      reason: 'in-use',
-      usedBy: [{ type: 'OB_PROXY', name: 'here', ocp: 'sh' }],
-    });
-  });
+      expect(classifyWithListings({ kind: 'readable', ocp: 'sh', clusters: [], hosts })).toEqual({
+        kind: 'retain',
+        reason: 'in-use',
+        usedBy: [{ type, name: 'here', ocp: 'sh' }],
+      });
+    },
+  );
 
   it('is unknown if another OCP runs a cluster on a host without an address, which may be this one', () => {
     const hosts = [{ ...hostWithGuest, address: UNREPORTED_ADDRESS }];

@@ -140,7 +140,7 @@ describe('deleting a secret that OCP sh has definitely rejected for payments', (
 
 describe('saving backup settings', () => {
   it('replaces only the strategy that was read again, and keeps those of other scopes and clusters', async () => {
-    const { engine, secretStore, id } = await createEngineWithSecrets(buildRequest(TWO_MIGRATIONS));
+    const { engine, secretStore, id } = await createEngineWithSecrets();
     const weeklyPay = { scope: 'pay', summary: 'weekly', settings: {}, isKeyMissing: false };
     const weeklyCart = { ...weeklyPay, scope: 'cart' };
     const dailyPay = { ...weeklyPay, summary: 'daily' };
