@@ -25,7 +25,7 @@ jobs:
       - run: npm run simulate -- --seconds 1800
 
   mutate:
-    name: Mutation testing of the domain rules
+    name: Mutation testing of the migration rules
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -41,6 +41,6 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: reports/incremental
-          key: mutants-${{ hashFiles('test/support/**', 'test/unit/domain/**', '!**/*.test.ts') }}-${{ github.run_id }}
-          restore-keys: mutants-${{ hashFiles('test/support/**', 'test/unit/domain/**', '!**/*.test.ts') }}-
+          key: mutants-${{ hashFiles('test/support/**', 'test/unit/domain/**', 'test/unit/engine/**', '!**/*.test.ts') }}-${{ github.run_id }}
+          restore-keys: mutants-${{ hashFiles('test/support/**', 'test/unit/domain/**', 'test/unit/engine/**', '!**/*.test.ts') }}-
       - run: npm run mutate
