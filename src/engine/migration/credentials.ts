@@ -15,12 +15,13 @@ import { send } from './calls.ts';
 /**
  * Sends the requester each cluster's credential file, unless they have it or have exported it in the console.
  *
- * @throws {UnknownFactError} If a delivery fails, so that it is retried. A rejected one blocks the migration instead.
+ * @returns `stalled` if the export was rejected. That stall has been stored.
+ * @throws {UnknownFactError} If a delivery fails, so that it is retried.
  */
 export async function deliverCredentials(
   attempt: Attempt,
   checkedClusters: readonly CheckedCluster[],
-): Promise<'delivered' | 'blocked'> {
+): Promise<'delivered' | 'stalled'> {
   const { source, exportedInConsole } = attempt.request.spec;
   if (exportedInConsole) return 'delivered';
 
@@ -34,7 +35,7 @@ export async function deliverCredentials(
     if (result.outcome === 'rejected') {
       const failure = getFailureDescription(result.failure);
       await attempt.storeResponse({ type: 'stalled', reason: 'blocked', failure });
-      return 'blocked';
+      return 'stalled';
     }
     if (result.outcome !== 'accepted') throw new UnknownFactError(result.failure);
     await attempt.storeResponse({ type: 'credentials-delivered', cluster, file: result.value });

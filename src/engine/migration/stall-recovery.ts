@@ -38,7 +38,7 @@ export async function resumeAfterOutage(
 
     // The outage may have been Slack's. No read shows whether Slack works again, so the delivery itself is tried.
     const isDue = check.kind === 'passed' && attempt.migration.history.startedAt !== undefined;
-    if (isDue && (await deliverCredentials(attempt, check.checkedClusters)) === 'blocked') return CONTINUE;
+    if (isDue && (await deliverCredentials(attempt, check.checkedClusters)) === 'stalled') return CONTINUE;
   }
   return endStall(attempt);
 }
