@@ -41,7 +41,7 @@ groups:
       - alert: MoveoutFollowUpOverdue
         # The last value bridges failed scrapes and restarts, which would otherwise start the day again.
         # After a failover, the old leader's last value may keep this alert firing for up to an hour.
-        expr: max by (job, kind) (last_over_time(moveout_follow_ups{kind=~"unmanaged|obproxy-unmanaged|obproxy-takeover|obproxy-out|obproxy-mismatch|obproxy-left-behind|obproxy-requested|backups-off|backup-setup|first-backup"}[1h])) > 0
+        expr: max by (job, kind) (last_over_time(moveout_follow_ups{kind=~"unmanaged|obproxy-unmanaged|obproxy-out|obproxy-mismatch|obproxy-left-behind|obproxy-requested|backups-off|backup-setup|first-backup"}[1h])) > 0
         for: 1d
         labels: { severity: warning }
         annotations:

@@ -18,15 +18,13 @@ import { eventSchema } from '../../src/domain/events/events.ts';
 import { cursorSchema } from '../../src/ports/storage.ts';
 import { FORMAT_VERSION } from '../../src/storage/format-version.ts';
 import { type AppHarness, startAppHarness } from '../support/app/app-harness.ts';
-import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
-import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../support/storage/format-4-data.ts';
+import { openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 import { RELEASE_DATA } from '../support/storage/release-data.ts';
 
 const versions = await readdir(RELEASE_DATA.directory);
-/** Moveout reads its own format and the previous one. */
 const readableVersions = versions.filter(
   (version) =>
-    Number(readFileSync(join(RELEASE_DATA.directory, version, 'version'), 'utf8')) >= FORMAT_VERSION - 1,
+    Number(readFileSync(join(RELEASE_DATA.directory, version, 'version'), 'utf8')) === FORMAT_VERSION,
 );
 
 /** Starts the bot on a copy of a fixture, one minute after that was written. */
@@ -50,9 +48,8 @@ async function confirmAndFinish(app: AppHarness, cluster: string, action: 'retry
 }
 
 describe('Moveout', () => {
-  it('has a fixture of this version, and at least one fixture in a format that it reads', () => {
-    expect(versions).toContain(moveout.version);
-    expect(readableVersions).not.toEqual([]);
+  it('has a fixture of this version, in the format that it reads', () => {
+    expect(readableVersions).toContain(moveout.version);
   });
 
   it.each(readableVersions)('finishes the requests that version %s has left open', async (version) => {
@@ -72,45 +69,6 @@ describe('Moveout', () => {
     expect(listCalls('hz.moveOut')).toHaveLength(1);
     expect(listCalls('sh.takeOver')).toHaveLength(2);
     expect(listCalls('sh.createBackupStrategy')).toHaveLength(2 + 1);
-    expect(app.log()).not.toContain('"level":"error"');
-  });
-
-  it('finishes the requests that version 4.0.0 left stalled, paused or waiting for a first backup', async () => {
-    // Version 4.0.0 started the first backups itself, which this version leaves to a user. Four requests
-    // matter here:
-    // - stalled: the target has rejected the strategy of shop05, whose storage is not mounted.
-    // - refused: the target has refused to start a first backup.
-    // - running: the first backups are still running.
-    // - failed: a first backup has failed, which paused the request before its second cluster.
-    const { stalled, refused, running, failed } = BACKUP_REQUESTS;
-    const app = await startWithData(BACKUP_DIRECTORY);
-
-    // The stall and the pause still wait for an operator.
-    const stalledCard = await waitForCardAction(app.ada, 'retry-backups', stalled);
-    const pausedCard = await waitForCardAction(app.ada, 'resume', failed);
-    for (const card of [stalledCard, pausedCard]) await app.reconcile(card);
-    expect(app.faults.calls.filter(({ name }) => /moveOut|createBackupStrategy/.test(name))).toEqual([]);
-
-    // The failed backup is the first pause. The upgrade adds the second, because automatic first backups were
-    // approved.
-    expect((await app.getStatus(failed)).pauses).toMatchObject([
-      { reason: 'unapproved-result' },
-      { reason: 'manual-first-backups' },
-    ]);
-
-    await app.controls.runConsoleActions('mount-storage/sh/shop05:1');
-    await clickCardAction(app.ada, stalledCard, 'retry-backups');
-    await clickCardAction(app.ada, pausedCard, 'resume');
-
-    // All four complete with their strategies. Confirming the backup that was running is now up to a user.
-    for (const id of [stalled, refused, running, failed]) {
-      const { backupCounts } = await app.waitForStatus(id, 'completed');
-      expect(backupCounts).toMatchObject({ off: 0, unknown: 0 });
-    }
-    expect((await app.getStatus(running)).followUps).toMatchObject([
-      { kind: 'first-backup' },
-      { kind: 'credential-import' },
-    ]);
     expect(app.log()).not.toContain('"level":"error"');
   });
 

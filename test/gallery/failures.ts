@@ -42,7 +42,6 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'start-missed': {},
   'already-requested': { requestId: 'MO-3QF0T1' },
   'name-reserved': { ocp: 'sh', requestId: 'MO-3QF0T1' },
-  'different-password': {},
   'precheck-failed': { ocp: 'sh', isStopped: true, hasIdcMismatch: true },
   'stale-record': { ...inSource, status: 'moved-out', proxies: ['odp-pay'] },
   'ssh-credential-missing': { ocp: 'sh', hosts },

@@ -17,7 +17,6 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
 import { PAYMENTS } from '../support/domain/requests.ts';
 import {
   confirmImportAndBackups,
@@ -29,7 +28,6 @@ import {
   waitAndExpect,
 } from '../support/stories/story.ts';
 import { HOUR, MINUTE, SECOND } from '../support/system/virtual-time.ts';
-import { fillForm } from '../support/world/actors/slack-user.ts';
 import { listStrategies } from '../support/world/presence.ts';
 import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../support/world/slack.ts';
 
@@ -213,40 +211,6 @@ describe('the settings of a strategy', () => {
 });
 
 describe('after a migration has ended, Moveout', () => {
-  it('waits for the takeovers of three unwatched OBProxies, and neither checks nor locks their clusters', () =>
-    runStory({ clusters: ['payments', 'logistics', 'orders'] }, async (story) => {
-      // Requests from version 4 know only that there is an OBProxy, so a user must confirm its takeover.
-      const ids: string[] = [];
-      for (const name of ['payments', 'logistics', 'orders'] as const) {
-        const form = await fillForm(story.world, { migrations: [name] });
-        await story.getEngine().submitRequest({ ...form, spec: { ...form.spec, hasUnwatchedProxy: true } });
-        await story.click('approve');
-        ids.push(story.getRequest().id);
-        await story.waitHours(2);
-        await confirmImportAndBackups(story);
-
-        expect(story.listFollowUps()).toEqual(['obproxy-takeover']);
-        expect(story.getStatus().severity).toBe('warning');
-        expect(listLockKeys(story.getRequest())).toEqual([]);
-      }
-
-      // A day passes without any call, and with one reminder for each request.
-      const listCalls = story.watchCalls(/./);
-      await story.waitHours(24);
-      expect(listCalls()).toEqual([]);
-      expect(story.listMentions('daily-reminder')).toMatchObject([TO_EVERYONE, TO_EVERYONE, TO_EVERYONE]);
-
-      // The source is needed until the last takeover is confirmed. `isArchived` is about the last request.
-      for (const id of ids) {
-        expect(await story.fetchVerdict()).toBe('no');
-        expect(story.isArchived()).toBe(false);
-        await story.click('close-follow-ups', id);
-        await story.waitMinutes(2);
-      }
-      expect(await story.fetchVerdict()).toBe('one-cluster-left');
-      expect(story.isArchived()).toBe(true);
-    }));
-
   // Without follow-ups, the cluster is no longer checked. Only the verdict looks it up again, and asks for a manual
   // check.
   it('names a cluster of an archived request in the verdict if no OCP lists it', () =>

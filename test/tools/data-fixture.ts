@@ -15,10 +15,9 @@ import {
 import { RELEASE_DATA } from '../support/storage/release-data.ts';
 import { waitUntil } from '../support/system/wait-until.ts';
 
-// A new format needs a fixture before its release: `npm run fixture -- 5.0.0-dev`.
-const [version = moveout.version] = process.argv.slice(2);
-const directory = join(RELEASE_DATA.directory, version);
-// This fails if the version has a fixture, which must never change.
+const directory = join(RELEASE_DATA.directory, moveout.version);
+if (moveout.version.endsWith('-dev')) await rm(directory, { recursive: true, force: true });
+// This fails if a release already has a fixture, which must never change.
 await mkdir(directory);
 const inventory = join(directory, 'inventory.json');
 await writeFile(inventory, JSON.stringify(buildShopInventory(3)));

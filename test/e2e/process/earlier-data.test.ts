@@ -1,17 +1,13 @@
-/**
- * The built program leaves an earlier version's data untouched, unless it is the leader and can convert it. It can
- * convert the data of version 4.0.0, but none that is older.
- */
+/** The built program refuses an earlier version's data directory, and leaves it untouched. */
 
 import { cp, mkdir, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { RELEASE_DATA } from '../../support/storage/release-data.ts';
 import { snapshotDirectory } from '../../support/system/directory-snapshot.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
+import { EARLIER_DATA, REFUSAL, REFUSAL_CASES } from './earlier-data.ts';
 
-const REFUSAL = /an earlier version.*Finish any open requests with the previous version.*empty storage/;
 const EARLIER_LEADERS_LEASE = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
 
 /** Creates a data directory with these files. With simulated OCPs, it is a subdirectory of MOVEOUT_DATA_DIR. */
@@ -20,52 +16,23 @@ async function writeEarlierData(files: Readonly<Record<string, string>>) {
   const directory = join(parent, 'example');
   for (const folder of ['active', 'unfinished']) await mkdir(join(directory, folder), { recursive: true });
   for (const [path, text] of Object.entries(files)) await writeFile(join(directory, path), text);
-  const env = {
-    ...OFFLINE_SLACK,
-    MOVEOUT_DATA_DIR: parent,
-    MOVEOUT_KEY_FILE: resolve('test/fixtures/data-key.txt'),
-  };
+  const env = { ...OFFLINE_SLACK, MOVEOUT_DATA_DIR: parent };
   return { env, directory };
 }
 
 describe('with the data of an earlier version', () => {
-  it.each([
-    { command: 'start', code: 1 },
-    { command: 'doctor', code: 1 },
-    // For `verify`, 1 would mean damaged records, and 2 means that the check could not run.
-    { command: 'verify', code: 2 },
-    { command: 'verify --sign', code: 2 },
-  ])(
-    'moveout $command refuses the data of version 3.0.0, exits with $code, and changes no file',
-    async ({ command, code }) => {
+  it.each(REFUSAL_CASES)(
+    'moveout $command with $key refuses the data of 5.0.0, exits with $code, and changes no file',
+    async ({ command, code, keyEnv }) => {
       // A normal start would take the free lease, and remove the unfinished write.
       const { env, directory } = await writeEarlierData({ 'lease-7': 'free', 'unfinished/write': '{' });
-      await cp(join(RELEASE_DATA.directory, '3.0.0'), directory, { recursive: true });
+      await cp(EARLIER_DATA, directory, { recursive: true });
       const before = await snapshotDirectory(directory);
 
-      const bot = await startCommand(command, env);
+      const bot = await startCommand(command, { ...env, ...keyEnv });
 
       await bot.waitForOutput(REFUSAL);
       expect(await bot.exited).toMatchObject({ code });
-      expect(await snapshotDirectory(directory)).toEqual(before);
-    },
-  );
-
-  it.each([
-    { command: 'start', output: /waiting for the leader lease/ },
-    { command: 'doctor', output: /ok +Storage \(/ },
-    // The example data of that release has three requests.
-    { command: 'verify', output: /Intact requests: 3/ },
-  ])(
-    'moveout $command accepts the data of version 4.0.0, but changes no file while that version is the leader',
-    async ({ command, output }) => {
-      const { env, directory } = await writeEarlierData({ 'lease-1': EARLIER_LEADERS_LEASE });
-      await cp(join(RELEASE_DATA.directory, '4.0.0'), directory, { recursive: true });
-      const before = await snapshotDirectory(directory);
-
-      const bot = await startCommand(command, env);
-
-      await bot.waitForOutput(output);
       expect(await snapshotDirectory(directory)).toEqual(before);
     },
   );
@@ -75,8 +42,8 @@ describe('with the data of an earlier version', () => {
     const standby = await startCommand('start', env);
     await standby.waitForOutput(/waiting for the leader lease/);
 
-    // The leader marks the data with its format, which is too old to convert.
-    await writeFile(join(directory, 'version'), '2');
+    // The leader marks the data with its format.
+    await writeFile(join(directory, 'version'), '5');
     const before = await snapshotDirectory(directory);
 
     await standby.waitForOutput(REFUSAL);

@@ -95,7 +95,7 @@ describeDatabase(MARIADB, (getServer) => {
     const env = await createEnv({});
     const table = `${new URL(env.MOVEOUT_DATABASE_URL).pathname.slice(1)}.moveout_`;
     // The server does not commit automatically, but it does commit the rows of a new table.
-    // Format 2 is too old to convert. Taking the lease would create its table.
+    // Taking the lease would create its table.
     await getServer().query(`create table ${table}file select 'version' as path, binary '2' as content`);
 
     await expectStartupError(env, /an earlier version.*empty storage/);

@@ -390,7 +390,6 @@ describe('a damaged file', () => {
     reason: string;
   }
 
-  // The current format is 5, and format 4 would be converted. A record with any other, or none, is another version's.
   it.each<StoredRecordCase>([
     {
       flaw: 'is cut off',
@@ -416,15 +415,15 @@ describe('a damaged file', () => {
       damage: (text) => text.replace('"requested"', '"reminded"'),
       reason: 'the first event',
     },
-    { flaw: 'names no format', damage: (text) => text.replace('"format":5,', ''), reason: 'another version' },
+    { flaw: 'names no format', damage: (text) => text.replace('"format":6,', ''), reason: 'another version' },
     {
-      flaw: 'has too old a format',
-      damage: (text) => text.replace('"format":5', '"format":3'),
+      flaw: 'has an earlier format',
+      damage: (text) => text.replace('"format":6', '"format":5'),
       reason: 'another version',
     },
     {
       flaw: 'has a newer format',
-      damage: (text) => text.replace('"format":5', '"format":6'),
+      damage: (text) => text.replace('"format":6', '"format":7'),
       reason: 'another version',
     },
   ])(
@@ -470,16 +469,21 @@ describe('a damaged file', () => {
 });
 
 describe('the version file', () => {
-  it('names the current format, 5, in a new storage', async () => {
-    expect(await readStoredText('version')).toBe('5');
+  it('names the current format, 6, in a new storage', async () => {
+    expect(await readStoredText('version')).toBe('6');
   });
 
-  // Only the current format and the previous one, 4, can be read.
   it.each([
-    { content: 'format 1', version: '1', message: 'an earlier version' },
-    { content: 'format 3 and a line break', version: '3\n', message: 'an earlier version' },
-    { content: 'format 6', version: '6', message: 'a newer version' },
-    { content: 'a conversion to format 6', version: '5 to 6', message: 'a newer version' },
+    { content: 'format 1', version: '1', message: /in format 1,.*an earlier version/ },
+    { content: 'format 5 and a line break', version: '5\n', message: /in format 5,.*an earlier version/ },
+    {
+      content: 'a conversion to format 5',
+      version: '4 to 5',
+      message: /in format 4 to 5,.*an earlier version/,
+    },
+    { content: 'format 10', version: '10', message: /in format 10,.*a newer version/ },
+    { content: 'a conversion to format 7', version: '6 to 7', message: /in format 6 to 7,.*a newer version/ },
+    { content: 'format 6 and a zero byte', version: '6\0', message: 'is empty or damaged. Restore it' },
     { content: 'nothing', version: '', message: 'is empty or damaged. Restore it' },
     { content: 'a zero byte', version: '\0', message: 'is empty or damaged. Restore it' },
   ])(

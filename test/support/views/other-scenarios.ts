@@ -219,10 +219,6 @@ export const OTHER_SCENARIOS = {
         .migrate()
         .recheck({ ocps: ['hz', 'sh'] }),
   },
-  'obproxy-still-listed': {
-    steps: (builder) => builder.approve().migrate(),
-    spec: { hasUnwatchedProxy: true, migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
-  },
   'downtime-pause-before-canary': {
     needsQueue: true,
     spec: { pauseAfterFirst: true },

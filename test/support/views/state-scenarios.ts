@@ -85,10 +85,6 @@ export const PAUSE_SCENARIOS = {
     const downSince = builder.begin().now;
     return builder.waitMinutes(12 * 60).pauseAfterDowntime(downSince);
   },
-  'pause-manual-first-backups': (builder) => {
-    const pause = { by: 'moveout', at: builder.begin().now, hasManualFirstBackups: true } as const;
-    return builder.recordLifecycle({ type: 'upgraded', pauses: [pause], settledFollowUps: [] });
-  },
 } as const satisfies Record<`pause-${Pause['reason']}`, ExampleScenario | ExampleSteps>;
 
 /** One scenario per problem code. */
@@ -189,7 +185,6 @@ export const PROBLEM_SCENARIOS = {
 export const FOLLOW_UP_SCENARIOS = {
   'follow-up-unmanaged': { steps: migrateAll, spec: NO_TARGET_SPEC },
   'follow-up-managed-twice': (builder) => migrateAll(builder).recheck({ ocps: ['hz', 'sh'] }),
-  'follow-up-obproxy-takeover': { steps: migrateAll, spec: { hasUnwatchedProxy: true } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
   'follow-up-backup-setup': {
     spec: NO_TARGET_SPEC,

@@ -1,9 +1,7 @@
 /**
  * The MySQL backend against real servers: the contracts of every backend, and what only a database can get wrong.
  *
- * Two files have the contracts' tests:
- * - `test/support/storage/backend-contract.ts` has those under "the MySQL backend".
- * - `../conversion-contract.ts` has those under "signed data of 4.0.0", "unsigned data of 4.0.0" and "the conversion".
+ * `test/support/storage/backend-contract.ts` has the tests under "the MySQL backend".
  *
  * `openTestStorage` only connects. `openAsLeader` also acquires the lease, which creates the tables.
  */
@@ -16,7 +14,6 @@ import {
 import { startDatabaseProxy } from '../../../support/storage/database-proxy.ts';
 import { type DatabaseServer, MARIADB, MYSQL, OCEANBASE } from '../../../support/storage/database-server.ts';
 import { describeDatabase } from '../../../support/storage/database-suite.ts';
-import { describeConversionContract } from '../conversion-contract.ts';
 
 describeDatabase(MARIADB, (getServer) => {
   testEveryEngine(getServer);
@@ -85,7 +82,6 @@ function testEveryEngine(getServer: () => DatabaseServer): void {
   const createDatabase = () => getServer().createDatabase();
 
   describeStorageContract('the MySQL backend', createDatabase);
-  describeConversionContract(createDatabase);
 
   // If a commit gets no response, the backend reconnects, waits for that transaction to end, and reads the file back.
   // After a deadlock, it repeats the transaction.

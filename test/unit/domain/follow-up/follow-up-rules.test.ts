@@ -3,8 +3,8 @@
  *
  * Of an OBProxy's kinds, `obproxy-out` means that no OCP lists it, as planned, and `obproxy-unmanaged` that it is still
  * out although its request has stalled or ended. `obproxy-mismatch` means that it is not wholly in its clusters' OCP,
- * and `obproxy-left-behind` that the source still has it. A user confirms `obproxy-takeover` for a request from
- * version 4, and `obproxy-requested` if it has stayed although Moveout asked for its move-out.
+ * and `obproxy-left-behind` that the source still has it. A user confirms
+ * `obproxy-requested` if it has stayed although Moveout asked for its move-out.
  *
  * Of a cluster's kinds, `managed-twice`, `unmanaged` and `location-unknown` mean that a check found it in two OCPs,
  * found it in none, or could not tell. `backups-off` and `backups-unknown` mean that a check found a strategy
@@ -93,7 +93,6 @@ describe('a follow-up', () => {
 
     expect(kindsWithoutLock).toEqual([
       'obproxy-unmanaged',
-      'obproxy-takeover',
       'obproxy-out',
       'obproxy-mismatch',
       'obproxy-left-behind',

@@ -199,45 +199,6 @@ describe('the follow-ups of a batch, which are sorted by urgency instead of by c
   });
 });
 
-// Version 4 did not record the OBProxy, which moved out before its clusters. So a user must confirm its takeover.
-describe("the takeover of a version 4 request's OBProxy", () => {
-  const FROM_VERSION_4 = { hasUnwatchedProxy: true } as const;
-  const PROXY_TAKEOVER = { kind: 'obproxy-takeover', ocps: [] };
-
-  it('is a follow-up after the last migration, and more urgent than backups and credentials', () => {
-    const builder = buildRequest(FROM_VERSION_4).approve().migrate().check({ backups: PAY_IS_OFF });
-
-    expect(listOpen(builder)).toEqual([
-      PROXY_TAKEOVER,
-      { kind: 'backups-off', cluster: PAYMENTS, scope: 'pay', ocps: ['sh'] },
-      { kind: 'credential-import', cluster: PAYMENTS, ocps: ['sh'] },
-    ]);
-  });
-
-  it('is less urgent than an unmanaged cluster', () => {
-    const builder = migrateAndImport(buildRequest(FROM_VERSION_4).approve()).check({ ocps: [] });
-
-    expect(listOpen(builder)).toEqual([{ kind: 'unmanaged', cluster: PAYMENTS, ocps: [] }, PROXY_TAKEOVER]);
-  });
-
-  it('is a follow-up even if the approved request was canceled before any cluster moved', () => {
-    expect(listOpen(buildRequest(FROM_VERSION_4).approve().cancel())).toEqual([PROXY_TAKEOVER]);
-  });
-
-  it('is no follow-up if the request was canceled before its last approval', () => {
-    const builder = buildRequest({ ...FROM_VERSION_4, requiredApprovals: 2 }).approve();
-
-    expect(listOpen(builder.cancel())).toEqual([]);
-  });
-
-  // The OBProxy's takeover is due only after the request has ended. The first cluster's own follow-up is closed.
-  it('is no follow-up yet while another migration waits', () => {
-    const builder = buildRequest({ ...FROM_VERSION_4, ...TWO_MIGRATIONS }).approve();
-
-    expect(listOpen(migrateAndImport(builder))).toEqual([]);
-  });
-});
-
 describe('a follow-up that a user has closed', () => {
   const PAY_BACKUPS_OFF = { kind: 'backups-off', cluster: PAYMENTS, scope: 'pay' } as const;
 

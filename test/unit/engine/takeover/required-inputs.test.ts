@@ -150,16 +150,6 @@ describe("a cluster that the source does not link to another request's OBProxy",
 
     expect(proxied).toEqual([]);
   });
-
-  it('is proxied if an open request from version 4 says so, whose OBProxy Moveout does not watch', async () => {
-    const { engine, sh } = await createEngineWithTarget(
-      buildRequest({ hasUnwatchedProxy: true, proxied: [ORDERS] }),
-    );
-
-    const { takeoverRequirements } = await fetchTargetRequirements(engine, sh, [ORDERS_CLUSTER]);
-
-    expect(takeoverRequirements).toMatchObject({ proxied: [ORDERS], unlinked: [] });
-  });
 });
 
 describe('whether an OCP has an SSH credential', () => {

@@ -43,11 +43,6 @@ describe("the instructions of an ended request's most urgent follow-up", () => {
       isOnCard: false,
     },
     {
-      title: "are only in the checklist for an OBProxy's takeover",
-      example: 'follow-up-obproxy-takeover',
-      isOnCard: false,
-    },
-    {
       title: 'are only in the checklist for a first backup',
       example: 'follow-up-first-backup',
       isOnCard: false,
