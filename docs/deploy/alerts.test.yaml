@@ -112,6 +112,21 @@ tests:
               summary: Nothing probes /healthz, so most of Moveout's problems would not page anyone.
               description: Check the blackbox exporter and that its job has `moveout` in its name.
 
+  - name: An OBProxy's move that no one confirms warns after a day
+    interval: 1m
+    input_series:
+      - series: moveout_follow_ups{job="moveout", instance="a", kind="obproxy-move"}
+        values: 1x1440
+    alert_rule_test:
+      - { eval_time: 23h, alertname: MoveoutFollowUpOverdue, exp_alerts: [] }
+      - eval_time: 24h
+        alertname: MoveoutFollowUpOverdue
+        exp_alerts:
+          - exp_labels: { severity: warning, job: moveout, kind: obproxy-move }
+            exp_annotations:
+              summary: Follow-ups of the kind obproxy-move have been open for a day, so backups or connections may be at risk.
+              description: Run `/moveout status` in Slack, and follow the instruction on the card.
+
   - name: A failed scrape does not restart the day of a follow-up, and closing it ends the alert
     interval: 1m
     input_series:

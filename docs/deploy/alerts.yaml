@@ -14,7 +14,7 @@ groups:
           description: Check the process and its log, then run `moveout doctor` on its machine.
 
       - alert: MoveoutNeedsAttention
-        # This includes backups that are off, an OBProxy in no OCP, and any other result that is worse than approved.
+        # This includes backups that are off, and any other result that is worse than approved.
         expr: probe_success{job=~".*moveout.*"} == 0
         for: 2m
         labels: { severity: critical }
@@ -41,7 +41,7 @@ groups:
       - alert: MoveoutFollowUpOverdue
         # The last value bridges failed scrapes and restarts, which would otherwise start the day again.
         # After a failover, the old leader's last value may keep this alert firing for up to an hour.
-        expr: max by (job, kind) (last_over_time(moveout_follow_ups{kind=~"unmanaged|obproxy-unmanaged|obproxy-out|obproxy-mismatch|obproxy-left-behind|obproxy-requested|backups-off|backup-setup|first-backup"}[1h])) > 0
+        expr: max by (job, kind) (last_over_time(moveout_follow_ups{kind=~"unmanaged|obproxy-move|backups-off|backup-setup|first-backup"}[1h])) > 0
         for: 1d
         labels: { severity: warning }
         annotations:

@@ -99,16 +99,15 @@ export const apiNamedItemSchema = z.object({ id: idSchema, name: displayNameSche
  */
 export const apiCredentialSchema = apiNamedItemSchema.extend({ targetType: z.string().catch('HOST') });
 
+/** An obproxy process. */
+export const apiProxyServerSchema = z.object({ ip: nonEmptyStringSchema, sqlPort: z.coerce.number() });
+
 /** An OBProxy cluster. `obLinks` lists the OceanBase clusters it serves, if OCP reports them. */
 export const apiProxyClusterSchema = z.object({
   id: tolerate(idSchema),
   name: displayNameSchema,
   workMode: tolerate(nonEmptyStringSchema),
-  obproxies: tolerate(
-    z.array(
-      z.object({ ip: nonEmptyStringSchema, sqlPort: z.coerce.number(), status: z.string().catch('UNKNOWN') }),
-    ),
-  ),
+  obproxies: tolerate(z.array(apiProxyServerSchema)),
   obLinks: tolerate(z.array(z.object({ clusterName: nonEmptyStringSchema, obClusterId: z.coerce.number() }))),
 });
 

@@ -80,17 +80,16 @@ describe('a request for 40 clusters', () => {
     expect(summary.text()).toContain('60 schedules recreated');
     await summary.close();
 
-    // Only the OBProxies are left, and their follow-ups close by themselves.
-    // The source cannot be shut down until the target has taken over the last one.
+    // Only the OBProxies are left. The source cannot be shut down until Ada has confirmed the last one.
     const fetchVerdict = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
     for (const proxy of ['obproxy_1', 'obproxy_2', 'obproxy_3']) {
       expect((await night.getStatus(card)).followUps[0]).toMatchObject({
-        kind: 'obproxy-left-behind',
+        kind: 'obproxy-move',
         proxy,
       });
-      await controls.runConsoleActions(`move-proxy-out/hz/${proxy}`);
+      await controls.runConsoleActions(`move-proxy-out/hz/${proxy}`, `take-over-proxy/sh/${proxy}`);
       expect(await fetchVerdict()).toContain('cannot be shut down');
-      await controls.runConsoleActions(`take-over-proxy/sh/${proxy}`);
+      await confirmFollowUps(ada, card, 'obproxy-move', proxy);
     }
     await expect.poll(fetchVerdict, { interval: 500 }).toContain('can be shut down');
     expect(await controls.listRejectedCalls()).toEqual([]);

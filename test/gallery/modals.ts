@@ -16,7 +16,11 @@ import {
 } from '../../src/slack/text/errors.ts';
 import { CONFIRMATION_CLOSE_LABEL, renderConfirmation } from '../../src/slack/views/modals/confirmation.ts';
 import { formatDetails } from '../../src/slack/views/modals/details.ts';
-import { renderClosingInputs } from '../../src/slack/views/modals/follow-up-confirmation.ts';
+import {
+  NO_PROXY_SELECTED,
+  NOTHING_SELECTED,
+  renderClosingInputs,
+} from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import {
   formatSummary,
   formatSummaryNotSent,
@@ -65,6 +69,8 @@ const SHOWN = [
   'without-target (single)',
   ': running (batch)',
   'Details: running (pair)',
+  'Details: obproxy-wait (single)',
+  'close-follow-ups: obproxy-turn (single)',
   'scheduled (single)',
   'host-offline (batch)',
   'problem-task-failed (single)',
@@ -105,6 +111,7 @@ const DENIALS: readonly { denial: Denial; action: ActionKind; example: ExampleNa
   { denial: 'action-unavailable', action: 'approve', example: 'expired' },
   { denial: 'action-unavailable', action: 'cancel', example: 'completed' },
   { denial: 'action-unavailable', action: 'close-follow-ups', example: 'completed' },
+  { denial: 'action-unavailable', action: 'close-follow-ups', example: 'obproxy-out' },
 ];
 
 function listTaskSamples(): Sample[] {
@@ -161,6 +168,8 @@ export const MODAL_SAMPLES: readonly Sample[] = [
     content: ACTION_FAILURES[kind],
   })),
   ...nameSamples({
+    'no follow-up selected': NOTHING_SELECTED,
+    'no OBProxy selected': NO_PROXY_SELECTED,
     'expired dialog': SESSION_EXPIRED_MESSAGE,
     "another user's dialog": WRONG_USER_MESSAGE,
     'duplicate card': formatOutdatedCard('<https://example.slack.com/p1|MO-7K3F2A>'),

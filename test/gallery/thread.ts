@@ -15,7 +15,6 @@ import {
 } from '../../src/slack/views/thread/direct-messages.ts';
 import {
   formatFinishedMoveOut,
-  formatProxyAllClear,
   formatWithdrawal,
   formatWithdrawnMoveOut,
 } from '../../src/slack/views/thread/proxy-messages.ts';
@@ -32,7 +31,11 @@ import { nameSamples, type Sample } from './sample.ts';
 /** The threads that the snapshot has in full. */
 const SHOWN = [
   'scheduled (single)',
-  'follow-up-obproxy-requested (single)',
+  'obproxy-wait-off-peak (single)',
+  'obproxy-wait-overnight (single)',
+  'obproxy-wait-canceled (single)',
+  'obproxy-turn (single)',
+  'follow-up-obproxy-move (single)',
   'obproxy-out-stalled (single)',
   'obproxy-out-overnight (single)',
   'running (batch)',
@@ -112,7 +115,6 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     .flatMap(renderAlerts),
   ...nameSamples({
     'all-clear': formatAllClear(stalled, stalled.status.clusters).text,
-    'all-clear for an OBProxy': formatProxyAllClear(proxies, pausedProxyWait).text,
     'a finished OBProxy move-out': formatFinishedMoveOut(proxies, pausedProxyWait).text,
     'a withdrawn OBProxy move-out': formatWithdrawnMoveOut(proxies).text,
     'the withdrawal of an OBProxy move-out': formatWithdrawal(proxies, pausedProxyWait).text,

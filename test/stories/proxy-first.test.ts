@@ -6,21 +6,14 @@
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  *
  * Moveout asks for the move-out once the whole group has passed its checks, and waits two hours for it. A blocked
- * migration is tried again every ten minutes, and also ends after two hours. The OBProxy's follow-up is
- * `obproxy-requested` until it leaves, and then `obproxy-out`. That becomes `obproxy-unmanaged`, which pages, once a
- * request with a target has stalled or ended.
- * `runWithProxyOnSharedHost` puts the OBProxy on a host of `coupons`, and the source is V4.3.5 by default. Without a target, only a
- * V4.3.3 source needs this order.
- *
- * `takeOverProxy` takes the OBProxy over in a console, and waits two minutes. `ONE_OF_EACH` is a move-out and a
- * takeover. `isHealthy` is false while something pages. `restart` keeps Moveout down (a minute by default), and then
- * lets it run for a minute.
+ * migration is tried again every ten minutes, and also ends after two hours.
  */
 
 import { describe, expect, it } from 'vitest';
 import { rejectCall } from '../support/stories/ocp-variation.ts';
 import {
   breakOcp,
+  confirmImportAndBackups,
   ONE_OF_EACH,
   runStory,
   type StoryDriver,
@@ -30,12 +23,15 @@ import {
 import { MINUTE } from '../support/system/virtual-time.ts';
 import { getEndpoint, listAddresses } from '../support/world/inventory.ts';
 import type { RequestSetup } from '../support/world/scenario.ts';
+import { REQUESTER } from '../support/world/slack.ts';
 import {
   addProxy,
+  addProxyServer,
+  attemptProxyConfirmation,
   COUPONS,
-  isProxyPaging,
+  confirmProxy,
+  getProxyFollowUps,
   LOGISTICS,
-  listProxyFollowUps,
   listRetainedClusters,
   PROXY_NAME,
   TWO_CLUSTERS,
@@ -89,29 +85,69 @@ describe('a group', () => {
   it.each<{ version: string; setup: StorySetup }>([
     { version: 'V4.3.5', setup: {} },
     { version: 'V4.3.3', setup: { sourceVersion: '4.3.3' } },
-  ])('continues once the OBProxy has left $version, deletes its host, and sees its takeover', ({ setup }) =>
-    runWithProxyOnSharedHost(setup, async (story) => {
+  ])(
+    'continues once the OBProxy has left $version, deletes its host, and ends with a confirmation',
+    ({ setup }) =>
+      runWithProxyOnSharedHost(setup, async (story) => {
+        await requestAndWait(story);
+        expect(story.listOperations()).toEqual([]);
+        expect(story.listMentions('proxy-move-out')).toHaveLength(1);
+
+        await story.hz.moveProxiesOut([PROXY_NAME]);
+        await story.waitMinutes(1);
+        expect(story.listOperations()).toContain('hz moveOut');
+
+        await waitAndExpect(story, ['migrated', 'migrated']);
+
+        // The shared host is deleted too. The source retains no address, because no OBProxy is left to ask for it.
+        const addresses = story.hz.state().hosts.map(({ innerIpAddress }) => innerIpAddress);
+        expect(addresses).not.toContain(getEndpoint(COUPONS).address);
+        expect(listRetainedClusters(story)).toEqual([]);
+
+        // The OBProxy is in no OCP, as planned.
+        await confirmImportAndBackups(story);
+        expect(getProxyFollowUps(story)).toEqual({ odp: 'due' });
+        expect(await story.isHealthy()).toBe(true);
+        expect(await story.fetchVerdict()).toBe('no');
+
+        await takeOverProxy(story, 'sh');
+        await confirmProxy(story);
+        await story.waitMinutes(2);
+        expect(story.isArchived()).toBe(true);
+        expect(await story.fetchVerdict()).toBe('one-cluster-left');
+      }),
+  );
+
+  it('opens the follow-up without asking if the OBProxy has left before its turn', () =>
+    runWithProxyOnSharedHost({}, async (story) => {
+      await story.submit();
+      await story.cause({ do: 'change', change: 'password', cluster: COUPONS });
+      await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
+      await story.hz.moveProxiesOut([PROXY_NAME]);
+      await story.click('approve');
+
+      // The new passwords keep both clusters in the source, so only the OBProxy's absence can have opened it.
+      await waitAndExpect(story, ['blocked', 'blocked']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
+
+      await story.click('retry-blocked');
+      await waitAndExpect(story, ['migrated', 'migrated']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'due' });
+      expect(story.listMentions('proxy-move-out')).toEqual([]);
+    }));
+
+  it('mentions the requester once when it ends, although the request goes on', () =>
+    runWithProxyOnSharedHost(THREE_CLUSTERS, async (story) => {
+      const listTurns = () => story.listMentions('event').filter(({ text }) => text.includes(PROXY_NAME));
+      await addProxy(story, { name: 'second', serves: ['payments'] });
       await requestAndWait(story);
-      expect(story.listOperations()).toEqual([]);
+      expect(listTurns()).toEqual([]);
 
       await story.hz.moveProxiesOut([PROXY_NAME]);
-      await story.waitMinutes(1);
-      expect(story.listOperations()).toContain('hz moveOut');
-
-      await waitAndExpect(story, ['migrated', 'migrated']);
-
-      // The shared host is deleted too. The source retains no address, because no OBProxy is left to ask for it.
-      const addresses = story.hz.state().hosts.map(({ innerIpAddress }) => innerIpAddress);
-      expect(addresses).not.toContain(getEndpoint(COUPONS).address);
-      expect(listRetainedClusters(story)).toEqual([]);
-
-      // The request has ended, and the OBProxy is in no OCP. Its takeover is recognized by address, whatever its name.
-      expect(isProxyPaging(story)).toBe(true);
-      await takeOverProxy(story, 'sh', 'renamed');
-      expect(listProxyFollowUps(story)).toEqual([]);
-      expect(await story.isHealthy()).toBe(true);
-    }),
-  );
+      await waitAndExpect(story, ['migrated', 'open', 'migrated']);
+      await story.restart();
+      expect(listTurns()).toMatchObject([{ notified: [REQUESTER] }]);
+    }));
 });
 
 describe('the request for the move-out', () => {
@@ -121,7 +157,7 @@ describe('the request for the move-out', () => {
       await story.waitMinutes(4);
       await story.click('approve');
       await story.waitMinutes(4);
-      expect(story.getRequest().requestedProxies).toEqual([]);
+      expect(story.getRequest().departingProxies).toEqual([]);
 
       await story.waitMinutes(2);
       await expectWait(story);
@@ -137,7 +173,7 @@ describe('the request for the move-out', () => {
       // More logins could lock the account, so not even a restart repeats them.
       await story.restart();
       await story.waitMinutes(15);
-      expect(story.getRequest().requestedProxies).toEqual([]);
+      expect(story.getRequest().departingProxies).toEqual([]);
       expectOneFailedPrecheck(story, LOGISTICS);
 
       // The click enters the new password.
@@ -152,7 +188,7 @@ describe('the request for the move-out', () => {
       await story.click('approve');
 
       await waitAndExpect(story, ['not-migrated', 'migrated', 'not-migrated'], { minutes: 130 });
-      expect(story.getRequest().requestedProxies).toEqual([]);
+      expect(story.getRequest().departingProxies).toEqual([]);
       expectOneFailedPrecheck(story, COUPONS);
     }));
 
@@ -178,7 +214,7 @@ describe('the request for the move-out', () => {
       await story.click('pause');
 
       await story.waitMinutes(3);
-      expect(story.getRequest().requestedProxies).toEqual([]);
+      expect(story.getRequest().departingProxies).toEqual([]);
     }));
 
   it('names one group at a time, whose migrations run consecutively', () =>
@@ -189,7 +225,7 @@ describe('the request for the move-out', () => {
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'open', 'migrated']);
       await expectWait(story, 'second');
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-out', 'obproxy-requested']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'due', second: 'waiting' });
 
       await story.hz.moveProxiesOut(['second']);
       await waitAndExpect(story, ['migrated', 'migrated', 'migrated']);
@@ -204,8 +240,8 @@ describe('the request for the move-out', () => {
       await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'blocked', 'blocked']);
-      expect(story.getRequest().requestedProxies).toEqual([PROXY_NAME]);
-      expect(isProxyPaging(story)).toBe(true);
+      expect(story.getRequest().departingProxies).toEqual([PROXY_NAME]);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
 
       await story.click('retry-blocked');
       await waitAndExpect(story, ['migrated', 'open', 'migrated']);
@@ -237,12 +273,23 @@ describe('the wait for the move-out', () => {
         await story.hz.moveProxiesOut([PROXY_NAME]);
         await story.waitMinutes(12);
         expect(story.listOperations()).toEqual([]);
-        expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+        expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
 
         await story.repair();
         await waitAndExpect(story, ['migrated', 'migrated']);
       }),
   );
+
+  it('goes on when the OBProxy gains a server', () =>
+    runWithProxyOnSharedHost({}, async (story) => {
+      await requestAndWait(story);
+      await addProxyServer(story);
+      await story.waitMinutes(2);
+      await expectWait(story);
+
+      await story.hz.moveProxiesOut([PROXY_NAME]);
+      await waitAndExpect(story, ['migrated', 'migrated']);
+    }));
 
   it('begins again after an outage of the source', () =>
     runWithProxyOnSharedHost({}, async (story) => {
@@ -270,10 +317,9 @@ describe('the wait for the move-out', () => {
         'proxy-not-moved',
       ]);
       expect(proxyWait).toBeUndefined();
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'due' });
 
-      await story.closeFollowUps('obproxy-requested');
-      expect(listProxyFollowUps(story)).toEqual([]);
+      await confirmProxy(story);
     }));
 
   it('accepts a move-out in time that Moveout sees only after the deadline', () =>
@@ -298,7 +344,7 @@ describe('the wait for the move-out', () => {
 
       await story.waitMinutes(2);
       expect(story.getStatus()).toMatchObject({ phase: 'scheduled', proxyWait: undefined });
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
 
       await story.waitHours(22);
       await expectWait(story);
@@ -310,67 +356,67 @@ describe('the wait for the move-out', () => {
       await story.click('pause');
       await story.waitHours(3);
       expect(story.getStatus()).toMatchObject({ phase: 'paused', proxyWait: undefined });
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
 
       await story.click('resume');
       await expectWait(story);
     }));
 
-  it('ends with a cancellation, after which a late move-out pages', () =>
+  it('ends with a cancellation, which withdraws the request and leaves the follow-up', () =>
     runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       await story.click('cancel');
       await story.waitMinutes(5);
       expect(story.getStatus()).toMatchObject({ phase: 'canceled', proxyWait: undefined });
+      expect(story.listMentions('proxy-withdrawal')).toHaveLength(1);
 
-      await story.hz.moveProxiesOut([PROXY_NAME]);
+      // The requester may have been in the console already.
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'due' });
+      expect(await story.isHealthy()).toBe(true);
+
+      await confirmProxy(story);
       await story.waitMinutes(2);
-      expect(isProxyPaging(story)).toBe(true);
+      expect(story.isArchived()).toBe(true);
     }));
 });
 
 describe('while the OBProxy is out', () => {
-  it('a stall pages for it, and Retry continues the group', () =>
+  it('its follow-up cannot be closed during a stall, and Retry continues the group', () =>
     runWithProxyOnSharedHost({}, async (story) => {
       await stallWhileOut(story);
-      expect(isProxyPaging(story)).toBe(true);
-      expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
+      expect(await attemptProxyConfirmation(story)).toBe('action-unavailable');
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
 
       await story.click('retry');
       await waitAndExpect(story, ['migrated', 'migrated']);
+      await confirmProxy(story);
     }));
 
-  it('a rollback keeps the follow-up until the source has it again', () =>
+  it('a rollback keeps the follow-up, and Moveout asks again if the source has taken the OBProxy back', () =>
     runWithProxyOnSharedHost({}, async (story) => {
       await stallWhileOut(story);
       await story.click('roll-back');
       await waitAndExpect(story, ['rolled-back', 'open']);
-
-      // The rollback has paused the request, which is neither a stall nor an end.
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
 
       await takeOverProxy(story, 'hz');
-      expect(listProxyFollowUps(story)).toEqual([]);
-
-      // `logistics` still needs the OBProxy to leave, so Moveout asks again.
       await story.click('resume');
       await expectWait(story);
     }));
 
-  it('a cancellation pages, and a takeover ahead of a cluster does not close the follow-up', () =>
+  it('its follow-up waits for its second cluster, until a cancellation ends that migration', () =>
     runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story, { hasCanary: true });
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'open']);
-      // The pause after the canary is neither a stall nor an end.
-      expect(isProxyPaging(story)).toBe(false);
+
+      // The action itself is available, for the canary's own follow-ups.
+      expect(story.listFollowUps()).toContain('credential-import');
+      expect(await attemptProxyConfirmation(story)).toBe('action-unavailable');
 
       await story.click('cancel');
-      expect(isProxyPaging(story)).toBe(true);
-
-      // The OBProxy is now in sh, but `logistics` is still in hz.
-      await takeOverProxy(story, 'sh');
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-mismatch']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'due' });
+      expect(await story.isHealthy()).toBe(true);
     }));
 
   it('a restart repeats no operation, and keeps the follow-up', () =>
@@ -381,49 +427,28 @@ describe('while the OBProxy is out', () => {
 
       await waitAndExpect(story, ['migrated', 'migrated'], { minutes: 6 });
       expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH]);
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-unmanaged']);
+      expect(getProxyFollowUps(story)).toEqual({ odp: 'due' });
     }));
 
-  it('a second request moves its other cluster without waiting', () =>
-    runWithProxyOnSharedHost({ sourceVersion: '4.3.3' }, async (story) => {
-      const first = await requestAndWait(story, { migrations: ['coupons'] });
-      await story.hz.moveProxiesOut([PROXY_NAME]);
-      await waitAndExpect(story, ['migrated']);
-      expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
-
-      await story.request({ migrations: ['logistics'] });
-      await waitAndExpect(story, ['migrated']);
-      expect(story.getStatus(first).proxies).toMatchObject([{ clustersInSource: [] }]);
-
-      // The source cannot be shut down while follow-ups are open.
-      expect(await story.fetchVerdict()).toBe('no');
-
-      await takeOverProxy(story, 'sh');
-      expect(listProxyFollowUps(story, first)).toEqual([]);
-    }));
-
-  it('the source can be removed from the settings before the takeover', () =>
+  it('the source can be removed from the settings before the confirmation', () =>
     runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'migrated']);
       await story.cause({ do: 'remove-ocp', ocp: 'hz' });
       await story.waitMinutes(2);
-      expect(isProxyPaging(story)).toBe(true);
 
-      await takeOverProxy(story, 'sh');
-      expect(listProxyFollowUps(story)).toEqual([]);
+      await confirmProxy(story);
     }));
 
-  it('nothing pages without a target, and a user confirms the takeover', () =>
+  // Without a target, only a V4.3.3 source needs this order.
+  it('a request without a target ends with the same follow-up', () =>
     runWithProxyOnSharedHost({ sourceVersion: '4.3.3' }, async (story) => {
       await requestAndWait(story, { hasNoTarget: true });
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['moved-out', 'moved-out']);
-      expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
       expect(await story.isHealthy()).toBe(true);
 
-      await story.attempt('close-follow-ups', { followUps: [{ kind: 'obproxy-out', proxy: PROXY_NAME }] });
-      expect(listProxyFollowUps(story)).toEqual([]);
+      await confirmProxy(story);
     }));
 });

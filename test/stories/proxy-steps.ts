@@ -1,11 +1,13 @@
 /** Steps that the stories about OBProxies share. */
 
-import { assert } from 'vitest';
+import { assert, expect } from 'vitest';
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
-import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
+import { isDue } from '../../src/domain/follow-up/follow-up.ts';
+import { isAboutProxy } from '../../src/domain/status/proxy-status.ts';
 import type { StoryDriver, StorySetup } from '../support/stories/story.ts';
 import { getEndpoint } from '../support/world/inventory.ts';
 import { MIGRATIONS, type RequestSetup } from '../support/world/scenario.ts';
+import { REQUESTER } from '../support/world/slack.ts';
 
 export const PROXY_NAME = 'odp';
 export const [COUPONS] = MIGRATIONS.coupons;
@@ -48,22 +50,47 @@ export async function addProxy(
   });
 }
 
-/** Takes over the OBProxy that has moved out last, under this name, and waits two minutes. */
-export async function takeOverProxy(story: StoryDriver, ocp: 'hz' | 'sh', name = PROXY_NAME): Promise<void> {
+/** Takes over the OBProxy that has moved out last, in an OCP's console. */
+export async function takeOverProxy(story: StoryDriver, ocp: 'hz' | 'sh'): Promise<void> {
   const proxy = story.hz.state().releasedProxies.at(-1);
   assert(proxy !== undefined, 'No OBProxy has moved out.');
 
-  await story[ocp].takeOverProxy({ ...proxy, name });
-  await story.waitMinutes(2);
+  await story[ocp].takeOverProxy(proxy);
 }
 
-export function listProxyFollowUps(story: StoryDriver, id?: string): FollowUpKind[] {
-  return story.listFollowUps(id).filter((kind) => kind.startsWith('obproxy-'));
+/** Gives each OBProxy in the source a second server. */
+export async function addProxyServer(story: StoryDriver): Promise<void> {
+  await story.hz.updateState((state) => ({
+    ...state,
+    proxyClusters: state.proxyClusters.map((proxy) => ({
+      ...proxy,
+      obproxies: [
+        ...(proxy.obproxies ?? []),
+        { ip: `10.20.99.${proxy.id}`, sqlPort: 2883, status: 'RUNNING' },
+      ],
+    })),
+  }));
 }
 
-/** Whether an OBProxy pages, regardless of what else does. */
-export function isProxyPaging(story: StoryDriver): boolean {
-  return story.getStatus().unapprovedResults.some(({ proxy }) => proxy !== undefined);
+/** Returns the open follow-ups by OBProxy name. One is `waiting` until its clusters' migrations have ended. */
+export function getProxyFollowUps(story: StoryDriver, id?: string): Record<string, 'waiting' | 'due'> {
+  const followUps = story.getStatus(id).followUps.filter(isAboutProxy);
+  return Object.fromEntries(
+    followUps.map((followUp) => [followUp.proxy, isDue(followUp) ? 'due' : 'waiting']),
+  );
+}
+
+/** Tries to close the OBProxy's follow-up without a reason, and returns the denial. */
+export async function attemptProxyConfirmation(story: StoryDriver, id = story.getRequest().id) {
+  const followUps = [{ kind: 'obproxy-move', proxy: PROXY_NAME }] as const;
+  const action = { kind: 'close-follow-ups', versionToken: '', followUps } as const;
+  return (await story.getEngine().handleAction(id, REQUESTER, action)).denial;
+}
+
+/** Closes the OBProxy's follow-up. Fails unless Moveout accepts that. */
+export async function confirmProxy(story: StoryDriver, id?: string): Promise<void> {
+  expect(await attemptProxyConfirmation(story, id)).toBeUndefined();
+  expect(getProxyFollowUps(story, id)).not.toHaveProperty(PROXY_NAME);
 }
 
 /** Lists the keys of the clusters whose addresses the source retains. */

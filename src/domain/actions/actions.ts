@@ -9,6 +9,7 @@ import {
   type RecoveryChosenEvent,
 } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
+import { isDue } from '../follow-up/follow-up.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import type { Migration } from '../migration/migration.ts';
 import { choosesDestination, findCompetingOcp, isPending, isReadyToStart } from '../migration/migration.ts';
@@ -137,7 +138,7 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   },
   'close-follow-ups': {
     role: 'operator',
-    isAvailable: ({ request }) => listFollowUps(request).length > 0,
+    isAvailable: ({ request }) => listFollowUps(request).some(isDue),
     toEvents: (_, { followUps, reason }) => [{ type: 'follow-ups-closed', followUps, reason }],
   },
 };

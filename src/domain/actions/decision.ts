@@ -2,7 +2,7 @@
 
 import type { ActionKind, EventBody, RequestSpec } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
-import { includesFollowUp } from '../follow-up/follow-up.ts';
+import { includesFollowUp, isDue } from '../follow-up/follow-up.ts';
 import { needsReason } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { isPending } from '../migration/migration.ts';
@@ -103,9 +103,9 @@ export function decideAction(
   const availableActions = getAvailableActions(request, activeObservation?.locations);
   if (!availableActions.includes(kind)) return { kind: 'denied', denial: 'action-unavailable' };
 
-  // Only those of the selected follow-ups that are still open can be closed.
-  const openFollowUps = listFollowUps(request);
-  const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(openFollowUps, followUp));
+  // Only those of the selected follow-ups that are still open, and due, can be closed.
+  const dueFollowUps = listFollowUps(request).filter(isDue);
+  const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(dueFollowUps, followUp));
   if (kind === 'close-follow-ups' && followUps.length === 0) {
     return { kind: 'denied', denial: 'action-unavailable' };
   }

@@ -60,6 +60,7 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
     case 'scheduled':
     case 'proxy-move-out-requested':
     case 'proxies-left':
+    case 'proxies-found-gone':
     case 'credentials-delivered':
     case 'operation-accepted':
     case 'operation-deferred':

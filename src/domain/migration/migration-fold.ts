@@ -114,6 +114,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'hosts-retained':
     case 'proxy-move-out-requested':
     case 'proxies-left':
+    case 'proxies-found-gone':
     case 'hosts-reappeared':
     case 'host-deletion-requested':
     case 'host-deletion-answered':

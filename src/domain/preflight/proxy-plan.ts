@@ -77,7 +77,7 @@ function createProxySpec(
   return {
     name,
     workMode: entry?.workMode,
-    servers: (entry?.servers ?? []).map(({ ip, sqlPort }) => ({ ip, sqlPort })),
+    servers: [...(entry?.servers ?? [])],
     serves,
     metadataClusters,
     requestedClusters: clusters.map(getClusterKey),

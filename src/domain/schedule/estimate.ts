@@ -1,5 +1,6 @@
 /** Estimates how long a request will take, from its finished migrations and the calendar. */
 
+import { sumBy } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded, isInProgress, isUnfinished } from '../migration/migration.ts';
@@ -22,6 +23,19 @@ function getMedianDurationMs(migrations: readonly Migration[]): number | undefin
   // Of two middle values, the longer one counts.
   const middleIndex = Math.floor(durationsMs.length / 2);
   return sortBy(durationsMs, (durationMs) => durationMs)[middleIndex];
+}
+
+/** Estimates how long the unfinished migrations at these indexes will take together. */
+export function estimateDurationMs({ migrations }: MigrationRequest, indexes: readonly number[]): number {
+  const medianMs = getMedianDurationMs(migrations);
+  const remaining = migrations.filter(
+    (migration, index) => indexes.includes(index) && isUnfinished(migration),
+  );
+  return sumBy(remaining, (migration) => medianMs ?? guessDurationMs(migration));
+}
+
+function guessDurationMs({ clusters }: Migration): number {
+  return clusters.length * GUESSED_CLUSTER_MS;
 }
 
 /** A stretch of permitted hours in which migrations follow each other without a gap. */
@@ -82,7 +96,7 @@ export function estimateSchedule(
 
     // A migration is expected to take as long as the request's earlier ones, or else a guessed time for each cluster.
     // A running migration that is already overdue must not move the end into the past.
-    const durationMs = medianMs ?? clusterCount * GUESSED_CLUSTER_MS;
+    const durationMs = medianMs ?? guessDurationMs(migration);
     end = maxDate(end, new Date(start.getTime() + durationMs));
     totalMs += durationMs;
   }

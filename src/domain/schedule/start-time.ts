@@ -59,6 +59,22 @@ export function getLatestStartTime(
   return new Date(windowEndMs - minRemainingMs);
 }
 
+/** Returns the end of the current off-peak hours; `undefined` unless the request keeps to them. */
+export function findOffPeakEnd(
+  { spec }: Pick<MigrationRequest, 'spec'>,
+  now: Date,
+  configuredCalendar: Calendar,
+): Date | undefined {
+  const calendar = { ...configuredCalendar, ...spec.hours };
+  if (!keepsToOffPeak(spec.start, calendar)) return undefined;
+
+  const [currentWindow] = listOffPeakRanges(calendar, {
+    from: now,
+    to: new Date(now.getTime() + APPROVAL_VALIDITY_MS),
+  });
+  return currentWindow?.to;
+}
+
 interface StartConstraints {
   readonly start: StartPolicy;
   readonly calendar: Calendar;

@@ -2,9 +2,11 @@ import type { KnownBlock } from '@slack/types';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
+import { isDue } from '../../domain/follow-up/follow-up.ts';
 import { needsReason } from '../../domain/follow-up/follow-up-rules.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
+import { isAboutProxy } from '../../domain/status/proxy-status.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import type { ActionPreparation } from '../../ports/engine.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
@@ -32,7 +34,9 @@ import {
 import {
   CLUSTERS_BLOCK_ID,
   FOLLOW_UPS_CLOSED,
+  hasProxyChoice,
   KINDS_BLOCK_ID,
+  NO_PROXY_SELECTED,
   NOTHING_SELECTED,
   OVERRIDE_REASON_REQUIRED,
   PROXIES_BLOCK_ID,
@@ -95,13 +99,17 @@ export async function prepareClosing(
   // A button for one cluster offers only that cluster's follow-ups, which may all be resolved by now.
   const fullView = createRequestView(slack, request);
   const view = clusterKey === undefined ? fullView : filterFollowUps(fullView, (key) => key === clusterKey);
-  if (view.status.followUps.length === 0) {
+  if (!view.status.followUps.some(isDue)) {
     return [reportDenial(slack, decision, 'action-unavailable', request)];
   }
 
   const blocks = [...renderConfirmation(kind, view), ...renderClosingInputs(view)];
   return renderConfirmationModal({ header, decision }, blocks, async (state) => {
     const followUps = selectFollowUps(view.status.followUps, state);
+    const isProxyMoveChecked = getSelectedValues(state, KINDS_BLOCK_ID).includes('obproxy-move');
+    if (isProxyMoveChecked && !followUps.some(isAboutProxy)) {
+      return rejectInputs({ [PROXIES_BLOCK_ID]: NO_PROXY_SELECTED });
+    }
     if (followUps.length === 0) return rejectInputs({ [KINDS_BLOCK_ID]: NOTHING_SELECTED });
 
     // Whether a reason is required depends on the selection, so Slack cannot enforce it.
@@ -115,21 +123,17 @@ export async function prepareClosing(
   });
 }
 
-/** Returns the follow-ups that a user has selected in the Close Follow-Ups modal. */
+/** Returns those of the shown follow-ups that a user has selected in the Close Follow-Ups modal. */
 export function selectFollowUps(followUps: readonly FollowUp[], state: ViewState): FollowUp[] {
-  const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
+  const isSelected = (blockId: string, value = '') => getSelectedValues(state, blockId).includes(value);
 
-  // A select does not restrict a follow-up that has no cluster or OBProxy. The modal omits it if there is no choice.
-  const isSelected = (blockId: string, value: string | undefined) => {
-    if (value === undefined || state[blockId] === undefined) return true;
-    return getSelectedValues(state, blockId).includes(value);
-  };
-
+  // The modal omits a select if there is no choice.
+  function isSubjectSelected({ cluster, proxy }: FollowUp): boolean {
+    if (proxy !== undefined) return !hasProxyChoice(followUps) || isSelected(PROXIES_BLOCK_ID, proxy);
+    return state[CLUSTERS_BLOCK_ID] === undefined || isSelected(CLUSTERS_BLOCK_ID, cluster);
+  }
   return followUps.filter(
-    (followUp) =>
-      kinds.includes(followUp.kind) &&
-      isSelected(CLUSTERS_BLOCK_ID, followUp.cluster) &&
-      isSelected(PROXIES_BLOCK_ID, followUp.proxy),
+    (followUp) => isDue(followUp) && isSelected(KINDS_BLOCK_ID, followUp.kind) && isSubjectSelected(followUp),
   );
 }
 

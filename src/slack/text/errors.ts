@@ -4,6 +4,7 @@ import { ACTIONS } from '../../domain/actions/actions.ts';
 import type { Denial } from '../../domain/actions/decision.ts';
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
 import type { ActionKind } from '../../domain/events/events.ts';
+import { isDue } from '../../domain/follow-up/follow-up.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { joinItems } from './lists.ts';
@@ -61,10 +62,12 @@ export function formatDenial(
 /** Explains a click on a button that no longer applies, by saying what has happened since the card was shown. */
 function formatLateClick(
   kind: ActionKind,
-  { id, closed, endedAt, approvedBy, phase }: RequestStatus,
+  { id, closed, endedAt, approvedBy, phase, followUps }: RequestStatus,
 ): string {
   if (kind === 'close-follow-ups') {
-    return 'These follow-ups are already closed. Run `/moveout status` to see any others.';
+    return followUps.every(isDue)
+      ? 'These follow-ups are already closed. Run `/moveout status` to see any others.'
+      : "Your click closed nothing. You can confirm an OBProxy only once this request's migrations of its clusters have ended. Run `/moveout status` to see the open follow-ups.";
   }
 
   // The request has ended. If a user canceled or rejected it, the message names them.

@@ -7,6 +7,8 @@ import { describe, expect } from 'vitest';
 import type { TakeoverParams } from '../../../src/domain/observation/precheck.ts';
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
+import { FOLLOW_UP_TITLES } from '../../../src/slack/text/follow-up-names.ts';
+import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
 import type { AppHarness } from '../../support/app/app-harness.ts';
 import { startApp, writeInventory } from '../../support/app/test-app.ts';
 import { test } from '../../support/browser/browser-test.ts';
@@ -77,7 +79,27 @@ async function clickTakeProxyOver(page: Page, proxy: string): Promise<void> {
   await locateCluster(page, 'OCP sh', proxy).waitFor();
 }
 
-/** An OBProxy has a follow-up while it still has to move to the target. */
+/** Closes an OBProxy's follow-up. The dialog asks which one only if several are open. */
+async function confirmProxy(
+  page: Page,
+  app: AppHarness,
+  card: MessageSnapshot,
+  proxy: string,
+): Promise<void> {
+  const name = formatActionLabel('close-follow-ups', await app.getStatus(card));
+  await page.locator(`[data-ts="${card.ts}"]`).getByRole('button', { name }).click();
+  await locateField(page, FIELDS.followUpKinds).getByLabel(FOLLOW_UP_TITLES['obproxy-move']).check();
+  if ((await listProxiesWithFollowUps(app, card)).length > 1) {
+    await locateField(page, FIELDS.followUpProxies).locator('summary').click();
+    await locateField(page, FIELDS.followUpProxies).getByLabel(proxy).check();
+  }
+  await submitDialog(page);
+
+  await page.getByRole('dialog').getByText(FOLLOW_UPS_CLOSED).waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
 async function listProxiesWithFollowUps(app: AppHarness, card: MessageSnapshot): Promise<string[]> {
   const { followUps } = await app.getStatus(card);
   return followUps.flatMap(({ proxy }) => proxy ?? []);
@@ -113,12 +135,13 @@ describe('a production migration', () => {
     const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
     expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
 
-    // Each OBProxy has a follow-up, which closes by itself once the target has taken that one over.
+    // Each OBProxy has a follow-up, which Grace closes once the target has taken that one over.
     const proxies = ['obproxy_1', 'obproxy_2', 'obproxy_3'];
     expect(await listProxiesWithFollowUps(app, card)).toEqual(proxies);
     for (const [index, proxy] of proxies.entries()) {
       await clickMoveProxyOut(page, proxy);
       await clickTakeProxyOver(page, proxy);
+      await confirmProxy(page, app, card, proxy);
       await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual(proxies.slice(index + 1));
     }
     expect(await app.controls.listRejectedCalls()).toEqual([]);
@@ -158,13 +181,14 @@ describe('a production migration', () => {
     expect(await app.getStatus(card)).toMatchObject({ proxyWait: { proxies: ['obproxy_1'] } });
     expect(app.getOcpState().tasks).toEqual([]);
 
-    // Then all clusters migrate, and a follow-up remains until the target has the OBProxy.
+    // Then all clusters migrate, and a follow-up remains until Grace confirms the OBProxy's takeover.
     await clickMoveProxyOut(page, 'obproxy_1');
     const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
     expect(clusters.map(({ phase }) => phase)).toEqual(Array(10).fill('migrated'));
     expect(await listProxiesWithFollowUps(app, card)).toEqual(['obproxy_1']);
 
     await clickTakeProxyOver(page, 'obproxy_1');
+    await confirmProxy(page, app, card, 'obproxy_1');
     await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual([]);
     expect(await app.controls.listRejectedCalls()).toEqual([]);
 

@@ -74,6 +74,7 @@ it('says that OCP hz can be shut down only once every step of the runbook is don
   const ordersCard = await startMigration('orders:1003 orders:1002', 'orders');
   await waitForCardAction(ada, 'summary', ordersCard, PATIENT);
   await controls.runConsoleActions('move-proxy-out/hz/obproxy_orders', 'take-over-proxy/sh/obproxy_orders');
+  await confirmFollowUps(ada, ordersCard, 'obproxy-move');
 
   // 4. Move each OBProxy with its clusters: OBProxy first
   const archiveCard = await startMigration('archive_2024', 'archive_2024');
@@ -81,6 +82,7 @@ it('says that OCP hz can be shut down only once every step of the runbook is don
   await controls.runConsoleActions('move-proxy-out/hz/obproxy_history');
   await waitForCardAction(ada, 'summary', archiveCard, PATIENT);
   await controls.runConsoleActions('take-over-proxy/sh/obproxy_history');
+  await confirmFollowUps(ada, archiveCard, 'obproxy-move');
 
   // 5. Migrate the other clusters
   // Six eligible clusters are left, and the canary is checked by default above five.

@@ -51,9 +51,9 @@ export const REGRESSIONS = {
     ],
   },
 
-  // The disk fills up as soon as Moveout has stored that the OBProxy has left, and before it can store its next check
-  // of that OBProxy. It must still show within three minutes that no OCP has it (`showsUnmanagedProxy`).
-  'shows that an OBProxy has moved out while the disk is full': {
+  // The disk fills up as soon as Moveout has stored that the OBProxy has left. It must continue afterward
+  // (`endsEveryMigration`), and remind everyone of the OBProxy (`remindsAboutProxies`).
+  'reminds of an OBProxy that was out while the disk was full': {
     setup: { requests: [{ migrations: ['payments'], isProxied: true, hostsProxy: true }] },
     steps: [{ on: 'proxies-left', do: 'storage', mode: 'full', seconds: 400 }],
   },

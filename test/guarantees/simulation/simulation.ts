@@ -134,11 +134,7 @@ async function finishProxies(world: World): Promise<void> {
   for (const action of ['move-out', 'takeover'] as const) {
     await moveProxiesAfterClusters(world, action);
     await askForVerdict(world);
-    world.bot.runHourlyCheck();
-    await sleep(3 * MINUTE);
-    await askForVerdict(world);
   }
-  world.journal.add('phase', { name: 'proxies-moved' });
 }
 
 function hasRunningTask({ ocps }: World): boolean {

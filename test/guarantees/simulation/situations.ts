@@ -766,9 +766,23 @@ export const SITUATIONS = {
   // --- OBProxies: none is cut off or forgotten ---
 
   // Both clusters leave their OBProxy behind, so hz must retain their addresses (`cutsNoProxyOff`). Moveout must not
-  // allow the shutdown of hz until sh has the OBProxy too (`keepsSourceForProxies`), and must then close that follow-up
-  // by itself (`closesProxyFollowUps`).
+  // allow the shutdown of hz until a user has confirmed the OBProxy's move (`keepsSourceForProxies`), and must remind
+  // everyone of that (`remindsAboutProxies`).
   'keeps the source until an OBProxy has followed its clusters': { setup: CLUSTERS_FIRST, steps: [] },
+
+  // A user confirms the move of an OBProxy that is still in hz. Moveout must not allow the shutdown of hz while it lists
+  // the OBProxy (`keepsSourceForProxies`).
+  'keeps the source for an OBProxy whose move was confirmed by mistake': {
+    setup: { requests: [{ migrations: ['payments'], isProxied: true }] },
+    steps: [{ on: 'ended', after: 30, do: 'click', button: 'close-follow-ups' }],
+  },
+
+  // The request pauses after payments, whose own follow-ups can be closed. A user selects that of the OBProxy instead.
+  // Moveout must refuse, because loyalty has yet to move (`confirmsProxyOnlyAfterMigrations`).
+  'accepts no confirmation of an OBProxy between its migrations': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty'], isProxied: true, hasCanary: true }] },
+    steps: [{ on: 'takeover-succeeded', after: 60, do: 'click', button: 'close-follow-ups' }],
+  },
 
   // V4.3.3 cannot retain a cluster's address, so each cluster's own OBProxy must leave first. Moveout must ask for
   // that, and wait for it, before each move-out (`cutsNoProxyOff`).
@@ -778,9 +792,9 @@ export const SITUATIONS = {
   },
 
   // The first request has the shared OBProxy moved out, because it runs on a host of payments. The second, which would
-  // have left it in hz, is still waiting for its approval then. Both must show that no OCP has the OBProxy
-  // (`showsUnmanagedProxy`).
-  'watches an OBProxy that two requests need in different orders': {
+  // have left it in hz, is still waiting for its approval then. Both must remind everyone of the OBProxy
+  // (`remindsAboutProxies`).
+  'reminds of an OBProxy that two requests need in different orders': {
     setup: {
       requests: [
         { migrations: ['payments'], isProxied: true, hostsProxy: true },
@@ -797,25 +811,36 @@ export const SITUATIONS = {
     steps: [],
   },
 
-  // The OBProxy has left hz as planned, but the takeover of payments fails, and no one comes for longer than the three
-  // minutes that a page may take. Moveout must page for the OBProxy too, and mention the administrators
-  // (`pagesForUnmanagedProxy`).
-  'pages if a migration stalls while its OBProxy is out': {
+  // The OBProxy has left hz as planned, but the takeover of payments fails, and no one comes for a while. Moveout must
+  // alert (`alertsAboutStall`), and still know of the OBProxy after the recovery (`remindsAboutProxies`).
+  'reminds of an OBProxy that was out during a stall': {
     setup: PROXY_FIRST,
     steps: [FAIL_TAKEOVER, { on: 'stalled', do: 'wait', seconds: 400 }],
   },
 
-  // Someone moves the OBProxy out unasked, almost eight minutes before the approval. Moveout must show within three
-  // minutes that no OCP has it (`showsUnmanagedProxy`).
-  'notices an OBProxy that moves out before the approval': {
+  // Someone moves the OBProxy out unasked, before the approval. Its cluster then leaves, so Moveout must remind everyone
+  // of the OBProxy, although hz no longer lists it (`remindsAboutProxies`).
+  'reminds of an OBProxy that moves out before the approval': {
     setup: { requests: [{ migrations: ['payments'], isProxied: true, approvedAfterMinutes: 8 }] },
     steps: [{ on: 'requested', after: 20, do: 'proxy', ocp: 'hz', action: 'move-out' }],
   },
 
+  // The OBProxy is gone before Moveout can ask for that, and the request is canceled while the credential file holds up
+  // the move-out. No cluster has left, but Moveout must remind everyone of the OBProxy (`remindsAboutProxies`).
+  'reminds of an OBProxy that was gone at its turn, although its cluster stays': {
+    setup: {
+      requests: [{ migrations: ['payments'], isProxied: true, hostsProxy: true, approvedAfterMinutes: 1 }],
+    },
+    steps: [
+      { on: 'requested', after: 20, do: 'proxy', ocp: 'hz', action: 'move-out' },
+      { on: 'started', do: 'slack', mode: 'upload-rejected', seconds: 60 },
+      { on: 'started', after: 5, do: 'click', button: 'cancel' },
+    ],
+  },
+
   // The request is canceled after Moveout has asked for the OBProxy's move-out, and someone does that anyway. Although
-  // the request has ended, Moveout must show that no OCP has the OBProxy (`showsUnmanagedProxy`), and page
-  // (`pagesForUnmanagedProxy`).
-  'notices an OBProxy that moves out after a cancellation': {
+  // no cluster has left, Moveout must remind everyone of the OBProxy (`remindsAboutProxies`).
+  'reminds of an OBProxy that moves out after a cancellation': {
     setup: PROXY_FIRST,
     steps: [
       { on: 'proxy-requested', after: 5, do: 'click', button: 'cancel' },

@@ -1,8 +1,8 @@
-/** The example OBProxy `odp`, and what a check can find of it. The source is OCP hz, and the target is OCP sh. */
+/** The example OBProxies. The source is OCP hz, and the target is OCP sh. */
 
-import type { ProxyCheck, ProxySpec } from '../../../src/domain/cluster/proxy.ts';
+import type { ProxySpec } from '../../../src/domain/cluster/proxy.ts';
 import type { EventBody } from '../../../src/domain/events/events.ts';
-import { atMinute, PAYMENTS } from './requests.ts';
+import { atMinute, LOYALTY, PAYMENTS, TWO_MIGRATIONS } from './requests.ts';
 
 /** It has two servers, serves only `payments`, and must move out before that cluster. */
 export const PROXY: ProxySpec = {
@@ -19,42 +19,25 @@ export const PROXY: ProxySpec = {
   order: 'proxy-first',
 };
 
-/** Lists both servers as a check finds them in an OCP. */
-export function listServersIn(ocp: string, status = 'RUNNING'): ProxyCheck['servers'] {
-  return PROXY.servers.map((server) => ({ ...server, ocp, status }));
-}
-
-/** Nothing has moved: the source has the OBProxy and `payments`. */
-export const PROXY_IN_SOURCE: ProxyCheck = {
-  isInSource: true,
-  hasLeft: false,
-  servers: listServersIn('hz'),
-  clusters: [{ ocp: 'hz', key: PAYMENTS }],
+/** It serves only `loyalty`, and moves after that cluster. */
+export const LOYALTY_PROXY: ProxySpec = {
+  ...PROXY,
+  name: 'loyalty-proxy',
+  servers: [{ ip: '10.0.8.1', sqlPort: 2883 }],
+  serves: [LOYALTY],
+  requestedClusters: [LOYALTY],
+  order: 'clusters-first',
 };
 
-/** The OBProxy has moved out, and `payments` is still in the source. */
-export const PROXY_IN_NO_OCP: ProxyCheck = {
-  ...PROXY_IN_SOURCE,
-  isInSource: false,
-  hasLeft: true,
-  servers: [],
-};
+/** The spec of a request that migrates `payments` and then `loyalty`, each with its own OBProxy. */
+export const TWO_PROXIES = { ...TWO_MIGRATIONS, proxies: [PROXY, LOYALTY_PROXY] };
 
-/** The source was seen without the OBProxy, and now has it again. */
-export const PROXY_BACK_IN_SOURCE: ProxyCheck = { ...PROXY_IN_SOURCE, hasLeft: true };
-
-/** The target runs both servers, and has `payments`. */
-export const PROXY_IN_TARGET: ProxyCheck = {
-  ...PROXY_IN_NO_OCP,
-  servers: listServersIn('sh'),
-  clusters: [{ ocp: 'sh', key: PAYMENTS }],
-};
-
-/** Moveout asks a user to move the OBProxy out by minute 120, so that the first migration can start. */
+/** Moveout asks a user to move `odp` out by minute 120, so that the first migration can start. */
 export const MOVE_OUT_REQUESTED = {
   type: 'proxy-move-out-requested',
   migration: 0,
   migrations: [0],
   proxies: [PROXY.name],
   until: atMinute(120).toISOString(),
+  groupDurationMs: 15 * 60_000,
 } satisfies EventBody;

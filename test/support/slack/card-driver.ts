@@ -127,15 +127,19 @@ export function confirmCredentialImport(user: UserDriver, card: MessageSnapshot)
   return confirmFollowUps(user, card, 'credential-import');
 }
 
-/** Closes a request's follow-ups of a kind that needs no reason. */
+/** Closes a request's follow-ups of a kind that needs no reason. If several OBProxies have one, name the `proxy`. */
 export async function confirmFollowUps(
   user: UserDriver,
   card: MessageSnapshot,
   kind: FollowUpKind,
+  proxy?: string,
 ): Promise<void> {
   const action = 'close-follow-ups';
   const modal = await openCardModal(user, await waitForCardAction(user, action, card), action);
   await modal.check(FIELDS.followUpKinds, kind);
+  if (modal.hasField(FIELDS.followUpProxies) && proxy !== undefined) {
+    await modal.check(FIELDS.followUpProxies, proxy);
+  }
   await modal.submit();
   await modal.waitFor(() => modal.text().includes(FOLLOW_UPS_CLOSED));
   await modal.close();

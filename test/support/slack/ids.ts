@@ -25,6 +25,7 @@ export const FIELDS = {
   approvers: 'approvers',
   phrase: 'phrase',
   followUpKinds: 'kinds',
+  followUpProxies: 'obproxies',
 } as const;
 
 /** The action IDs of buttons that are not on a card. */

@@ -10,7 +10,7 @@ import type { Failure } from '../../../src/domain/failure/failure.ts';
 import { buildTask } from '../domain/clusters.ts';
 import { ADA, buildClusterSpec } from '../domain/requests.ts';
 import type { ExampleBuilder } from './example-builder.ts';
-import { askForMoveOut, seeProxiesGone } from './proxy-steps.ts';
+import { askForMoveOut } from './proxy-steps.ts';
 
 /** Builds a cluster with three hosts, such as `payments-a1`. */
 export function buildThreeHostCluster(name: string, id: number, type = 'PRIMARY'): ClusterSpec {
@@ -163,4 +163,5 @@ export const THREE_PROXIES: Partial<ProxySpec>[] = [
   },
 ];
 export const awaitProxyMoveOut = (builder: ExampleBuilder) => askForMoveOut(builder.approve());
-export const completeProxyMoveOut = (builder: ExampleBuilder) => seeProxiesGone(awaitProxyMoveOut(builder));
+export const completeProxyMoveOut = (builder: ExampleBuilder) =>
+  awaitProxyMoveOut(builder).record({ type: 'proxies-left' });

@@ -42,6 +42,7 @@ import {
   THREE_PROXIES,
   withFinding,
 } from './example-steps.ts';
+import { askForMoveOut } from './proxy-steps.ts';
 import { PAUSE_SCENARIOS } from './state-scenarios.ts';
 
 const stallOnEmptySource = (builder: ExampleBuilder) =>
@@ -89,6 +90,36 @@ export const OTHER_SCENARIOS = {
   },
   'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [IN_CLUSTERS_FIRST_ORDER] },
   'obproxy-rolled-back': { proxies: [IN_CLUSTERS_FIRST_ORDER], steps: rollBackTakeover },
+  'obproxy-wait': { proxies: [IN_PROXY_FIRST_ORDER], steps: awaitProxyMoveOut },
+  'obproxy-wait-off-peak': {
+    proxies: [IN_PROXY_FIRST_ORDER, { name: 'obproxy_web' }],
+    spec: { start: { kind: 'off-peak' } },
+    steps: (builder) => askForMoveOut(builder.approve(), '2026-11-03T06:00:00.000Z'),
+  },
+  'obproxy-wait-overnight': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) =>
+      awaitProxyMoveOut(builder)
+        .pause()
+        .waitMinutes(12 * 60),
+  },
+  'obproxy-found-gone': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) =>
+      builder
+        .approve()
+        .record({ type: 'proxies-found-gone', proxies: ['obproxy_pay'] })
+        .stall({ reason: 'blocked' }),
+  },
+  'obproxy-out': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) => completeProxyMoveOut(builder).moveOut().startTask('takeover'),
+  },
+  'obproxy-turn': {
+    needsQueue: true,
+    proxies: [{ requestedClusters: ['payments:1001'] }, { ...IN_CLUSTERS_FIRST_ORDER, name: 'obproxy_web' }],
+    steps: (builder) => builder.approve().migrate().nextMigration().moveOut(),
+  },
   'obproxy-wait-paused': {
     proxies: [IN_PROXY_FIRST_ORDER],
     steps: (builder) => awaitProxyMoveOut(builder).pause(),
@@ -112,7 +143,7 @@ export const OTHER_SCENARIOS = {
         .migrateRest()
         .waitMinutes(12 * 60),
   },
-  'obproxy-out-unwatched': {
+  'obproxy-out-without-target': {
     proxies: [IN_PROXY_FIRST_ORDER],
     spec: NO_TARGET_SPEC,
     steps: (builder) => completeProxyMoveOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),

@@ -1,7 +1,7 @@
 /** OBProxies for gallery requests, and the steps that move them. */
 
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
-import type { ProxyCheck, ProxySpec } from '../../../src/domain/cluster/proxy.ts';
+import type { ProxySpec } from '../../../src/domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
 import type { ExampleBuilder } from './example-builder.ts';
 
@@ -27,42 +27,13 @@ export function buildProxy(
 }
 
 /** Makes the request wait until someone has moved all of its OBProxies out. */
-export function askForMoveOut(builder: ExampleBuilder): ExampleBuilder {
+export function askForMoveOut(builder: ExampleBuilder, offPeakEndsAt?: string): ExampleBuilder {
   return builder.record({
     type: 'proxy-move-out-requested',
     proxies: builder.spec.proxies?.map(({ name }) => name) ?? [],
     migrations: [...builder.spec.migrations.keys()],
     until: '2026-11-02T23:00:00.000Z',
+    groupDurationMs: builder.spec.migrations.flat().length * 15 * 60_000,
+    offPeakEndsAt,
   });
-}
-
-/** Ends the wait: the OBProxies are in no OCP, and their clusters are still in the source. */
-export function seeProxiesGone(builder: ExampleBuilder): ExampleBuilder {
-  return checkProxies(builder.record({ type: 'proxies-left' }), 'hz', []);
-}
-
-/** Finds the clusters in the target, with this many servers of each OBProxy. */
-export function seeProxyTakeover(
-  builder: ExampleBuilder,
-  { serverCount }: { serverCount: number },
-): ExampleBuilder {
-  const servers = SERVERS.slice(0, serverCount).map((server) => ({
-    ...server,
-    ocp: 'sh',
-    status: 'RUNNING',
-  }));
-  return checkProxies(builder, 'sh', servers);
-}
-
-function checkProxies(builder: ExampleBuilder, ocp: string, servers: ProxyCheck['servers']): ExampleBuilder {
-  for (const { name, serves } of builder.spec.proxies ?? []) {
-    const check = {
-      isInSource: false,
-      hasLeft: true,
-      servers,
-      clusters: serves.map((key) => ({ ocp, key })),
-    };
-    builder.recordLifecycle({ type: 'proxy-checked', proxy: name, check });
-  }
-  return builder;
 }

@@ -5,13 +5,11 @@ import { buildTask } from '../domain/clusters.ts';
 import { GRACE } from '../domain/requests.ts';
 import {
   AGENT_SUBTASK,
-  awaitProxyMoveOut,
   BACKUPS_OFF,
   BACKUPS_ON,
   blockOnOtherTask,
   buildOtherTaskFailure,
   cancelIfOpen,
-  completeProxyMoveOut,
   type ExampleScenario,
   type ExampleSteps,
   FIRST_BACKUP_NEEDED,
@@ -19,7 +17,6 @@ import {
   failSubtask,
   failTakeoverTask,
   handOffMigration,
-  IN_PROXY_FIRST_ORDER,
   migrateAll,
   NO_TARGET_SPEC,
   observeRunningTask,
@@ -36,7 +33,6 @@ import {
   THREE_PROXIES,
   withFinding,
 } from './example-steps.ts';
-import { seeProxyTakeover } from './proxy-steps.ts';
 
 /** One scenario per phase. */
 export const PHASE_SCENARIOS = {
@@ -191,20 +187,7 @@ export const FOLLOW_UP_SCENARIOS = {
     steps: (builder) => migrateAll(builder).closeFollowUps({ kind: 'unmanaged' }),
   },
   'follow-up-first-backup': withFinding(FIRST_BACKUP_NEEDED),
-  'follow-up-obproxy-requested': { proxies: [IN_PROXY_FIRST_ORDER], steps: awaitProxyMoveOut },
-  'follow-up-obproxy-out': {
-    proxies: [IN_PROXY_FIRST_ORDER],
-    steps: (builder) => completeProxyMoveOut(builder).moveOut().startTask('takeover'),
-  },
-  'follow-up-obproxy-unmanaged': {
-    proxies: [IN_PROXY_FIRST_ORDER],
-    steps: (builder) => completeProxyMoveOut(builder).migrateRest(),
-  },
-  'follow-up-obproxy-mismatch': {
-    proxies: [IN_PROXY_FIRST_ORDER],
-    steps: (builder) => seeProxyTakeover(completeProxyMoveOut(builder).migrateRest(), { serverCount: 1 }),
-  },
-  'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, steps: migrateAll },
+  'follow-up-obproxy-move': { proxies: THREE_PROXIES, steps: migrateAll },
   'follow-up-backup-check': withFinding(BACKUPS_ON),
   'follow-up-backups-unknown': withFinding({ backups: { points: { kind: 'unreadable' } } }),
   'follow-up-location-unknown': { steps: withFinding({ ocps: undefined }), spec: NO_TARGET_SPEC },

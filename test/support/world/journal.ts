@@ -71,11 +71,8 @@ interface EntryFields {
   proxy: Omit<ProxyMove, 'do'> & { readonly proxy: string };
   process: { readonly state: 'killed' | 'ready' };
   log: { readonly level: string; readonly text: string; readonly fields: LogFields };
-  /**
-   * `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request.
-   * `proxies-moved`: the OBProxies have then followed their clusters, and Moveout has had time to see that.
-   */
-  phase: { readonly name: 'healed' | 'morning' | 'proxies-moved' };
+  /** `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request. */
+  phase: { readonly name: 'healed' | 'morning' };
 }
 
 export type EntryKind = keyof EntryFields;

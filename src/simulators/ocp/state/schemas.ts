@@ -42,7 +42,11 @@ export const simulatedCredentialSchema = z.looseObject({
 });
 export type SimulatedCredential = z.infer<typeof simulatedCredentialSchema>;
 
-export const simulatedProxyClusterSchema = z.looseObject({ ...api.apiProxyClusterSchema.shape, id });
+export const simulatedProxyClusterSchema = z.looseObject({
+  ...api.apiProxyClusterSchema.shape,
+  id,
+  obproxies: api.tolerate(z.array(api.apiProxyServerSchema.loose())),
+});
 
 const simulatedSubtaskSchema = z.looseObject({
   ...api.apiSubtaskSchema.shape,

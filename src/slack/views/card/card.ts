@@ -4,7 +4,7 @@ import type { KnownBlock, SectionBlock } from '@slack/types';
 import { isRoutine } from '../../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
-import { isAboutProxy, omitAwaitedMoveOuts } from '../../../domain/status/proxy-status.ts';
+import { isAboutProxy } from '../../../domain/status/proxy-status.ts';
 import { findHeadlineProblem, listUrgentFollowUps } from '../../../domain/status/severity.ts';
 import {
   type ClusterStatus,
@@ -88,7 +88,7 @@ function describeRequest(view: RequestView): CardBody {
   const followUps = status.followUps.filter((followUp) => !isAboutProxy(followUp));
   return {
     ...describeMigrations({ ...view, status: { ...status, followUps } }),
-    remarks: formatTasks(view, omitAwaitedMoveOuts(status).filter(isAboutProxy)),
+    remarks: formatTasks(view, status.followUps.filter(isAboutProxy)),
   };
 }
 
@@ -148,7 +148,7 @@ function describeProgress(view: RequestView): CardBody {
   // While Moveout waits for the requester to move OBProxies out, the card says how to do that.
   if (status.proxyWait !== undefined) {
     return {
-      lines: formatMoveOutRequest(view),
+      lines: formatMoveOutRequest(status.proxyWait, view),
       notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...notes],
     };
   }

@@ -10,12 +10,11 @@ import { sortBy } from '../../../lib/sorting.ts';
 import { encodeButtonValue, toCardActionId } from '../../ids.ts';
 import { formatActionLabel } from '../../text/actions.ts';
 import { buildButton, buildSection } from '../../text/blocks.ts';
-import { formatHeadline, formatHeadlineNames } from '../../text/headline.ts';
+import { formatHeadlineNames, formatOverviewHeadline } from '../../text/headline.ts';
 import { getStatusIcon } from '../../text/icons.ts';
 import { formatCount, selectPlural } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { formatProgressCount } from '../../text/progress-line.ts';
-import { RESTART_RULE } from '../../text/proxies.ts';
 import { buildChoreEntry, buildUrgentEntry, groupUrgentFollowUps } from './follow-up-entries.ts';
 import { type GroupLimit, type OverviewEntry, renderGroup } from './overview.ts';
 import type { ListedRequest } from './request-list.ts';
@@ -119,13 +118,11 @@ function listUrgentEntries(request: ListedRequest): AttentionEntry[] {
 /** Builds the entry of an open request: its headline, its other problems, and the button for the headline, if any. */
 function buildRequestEntry(request: ListedRequest): AttentionEntry {
   const { status } = request;
-  const warning = status.proxyWait === undefined ? undefined : RESTART_RULE;
   return {
-    line: `${getStatusIcon(status)} ${formatHeadline(request)}`,
-    details: compact([formatOtherProblems(status), warning]),
+    line: `${getStatusIcon(status)} ${formatOverviewHeadline(request)}`,
+    details: compact([formatOtherProblems(status)]),
     request,
     button: renderActionButton(status),
-    fallbackWarning: warning,
     severity: status.severity,
   };
 }

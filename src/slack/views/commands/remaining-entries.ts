@@ -1,7 +1,7 @@
 /** The entries that say what is left in an OCP. */
 
 import type { Button } from '@slack/types';
-import { partition, uniq } from 'es-toolkit';
+import { uniq } from 'es-toolkit';
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../../domain/cluster/metadata.ts';
 import type { DecommissionAssessment } from '../../../domain/inventory/decommission.ts';
@@ -10,8 +10,7 @@ import { formatLink } from '../../text/blocks.ts';
 import { formatOcpLink } from '../../text/links.ts';
 import { formatCount, formatNames, formatProxies, joinItems, selectPlural } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
-import { METADATA_PROXY_ADVICE } from '../../text/next-step.ts';
-import { RESTART_RULE } from '../../text/proxies.ts';
+import { formatMetadataWarning } from '../../text/proxies.ts';
 import type { ViewContext } from '../../text/view-context.ts';
 import { findPendingRequest } from './cluster-list.ts';
 import type { OverviewEntry } from './overview.ts';
@@ -34,7 +33,7 @@ export function listRemainingEntries(report: DecommissionReport, selectAllButton
   const entries: OverviewEntry[] = [
     ...formatPreparations(report).map((line) => ({ line })),
     ...listClusterEntries(report, selectAllButton),
-    ...formatProxySteps(report, metadataKeys).map((line) => ({ line })),
+    ...formatRemainingProxies(report, metadataKeys).map((line) => ({ line })),
   ];
 
   // Moveout can only guess which cluster stores the OCP's own data, so someone must confirm it.
@@ -112,27 +111,16 @@ function formatPreparations(report: DecommissionReport): string[] {
   ]);
 }
 
-/** Formats the steps for the remaining OBProxies. `metadataKeys` are those of the suspected metadata clusters. */
-function formatProxySteps({ ocp, remaining }: DecommissionReport, metadataKeys: readonly string[]): string[] {
-  // The OCP itself may depend on an OBProxy that serves its metadata cluster, so that one gets its own advice.
-  const [ofMetadata, others] = partition(remaining.proxies, ({ serves }) =>
-    serves.some((key) => metadataKeys.includes(key)),
-  );
+/** Names the remaining OBProxies. Only a request says when to move one. */
+function formatRemainingProxies(
+  { ocp, remaining: { proxies } }: DecommissionReport,
+  metadataKeys: readonly string[],
+): string[] {
+  if (proxies.length === 0) return [];
 
-  // Any other OBProxy is ready to move only once it is known to serve no cluster that is still in this OCP.
-  const remainingKeys = remaining.clusters.map(getClusterKey);
-  const unknown = others.filter(({ areLinksUnknown }) => areLinksUnknown);
-  const inUse = others.filter(({ serves }) => serves.some((key) => remainingKeys.includes(key)));
-  const ready = others.filter((proxy) => !unknown.includes(proxy) && !inUse.includes(proxy));
-
+  const servingMetadata = proxies.filter(({ serves }) => serves.some((key) => metadataKeys.includes(key)));
   return compact([
-    inUse.length > 0 &&
-      `Move ${formatProxies(inUse, MAX_NAMES)} only when Moveout asks for it. Request the migration of the linked clusters first.`,
-    unknown.length > 0 &&
-      `Look up the clusters of ${formatProxies(unknown, MAX_NAMES)} under OBProxy, because OCP ${ocp} did not report them. Request their migration before you move an OBProxy.`,
-    ready.length > 0 &&
-      `Move ${formatProxies(ready, MAX_NAMES)} to the new OCP in a quiet hour, because the takeover can interrupt connections. No linked cluster is left in OCP ${ocp}. ${RESTART_RULE}`,
-    ofMetadata.length > 0 &&
-      `OCP ${ocp} may reach its own data through ${formatProxies(ofMetadata, MAX_NAMES)}. ${METADATA_PROXY_ADVICE}`,
+    `OCP ${ocp} lists ${formatProxies(proxies, MAX_NAMES)}. The request for an OBProxy's clusters says when and how to move it.`,
+    formatMetadataWarning(ocp, servingMetadata),
   ]);
 }

@@ -13,7 +13,7 @@ import { formatLink } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
 import { formatClusterPhase, formatFactLines, formatManagement } from '../../text/facts.ts';
 import { getFollowUpIcon } from '../../text/follow-ups.ts';
-import { formatHeadline } from '../../text/headline.ts';
+import { formatOverviewHeadline } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS } from '../../text/icons.ts';
 import { formatClusters } from '../../text/lists.ts';
 import { compact, formatCode, formatMention } from '../../text/mrkdwn.ts';
@@ -53,7 +53,7 @@ export function describeRequest(
     endedAt !== undefined && formatTime(endedAt, request),
     `Requested by ${formatMention(spec.requester)}`,
   ]).join(' · ');
-  return { headline: result ?? `${getStatusIcon(status)} ${formatHeadline(request)}`, byline };
+  return { headline: result ?? `${getStatusIcon(status)} ${formatOverviewHeadline(request)}`, byline };
 }
 
 /** Formats how a cluster's migration ended, and where the cluster is now; `undefined` if it has not ended. */

@@ -1,3 +1,4 @@
+import { isDue } from '../../../domain/follow-up/follow-up.ts';
 import { needsReason } from '../../../domain/follow-up/follow-up-rules.ts';
 import { getFollowUpSeverity } from '../../../domain/status/severity.ts';
 import { formatButtonReference } from '../../text/actions.ts';
@@ -15,7 +16,7 @@ export function formatDailyReminder(view: RequestView, mentions: string): Reply 
   const notification = compact([getFollowUpIcon(view.status), mentions, `Reminder: ${headline}.`]).join(' ');
 
   // The reminder suggests closing the follow-ups only if one of them can be closed without an override.
-  const isAnyClosable = followUps.some((followUp) => !needsReason(followUp, view.spec));
+  const isAnyClosable = followUps.some((followUp) => isDue(followUp) && !needsReason(followUp, view.spec));
   const text = compact([
     notification,
     ...formatFollowUpSteps(view, followUps, getFollowUpSeverity(view.status)),

@@ -25,5 +25,5 @@ export type ReplyTopic =
   | { readonly kind: 'event'; readonly seq: number }
   | ({ readonly kind: 'alert' } & Pick<Problem, 'migrationIndex' | 'state' | 'code'>)
   | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
-  | { readonly kind: 'proxy-move-out' | 'proxy-withdrawal' }
+  | { readonly kind: 'proxy-procedure' | 'proxy-move-out' | 'proxy-withdrawal' }
   | { readonly kind: 'unapproved-result' | 'progress' | 'checklist' | 'daily-reminder' };

@@ -110,15 +110,12 @@ export const INVARIANTS = {
     { on: 'write', holds: decisions.keepsProxiesWorking },
   ],
   OBProxies: [
-    { on: 'sample', holds: proxies.showsUnmanagedProxy, graceMs: 3 * MINUTE },
-    { on: 'morning', holds: proxies.showsUnmanagedProxy },
-    { on: 'sample', holds: proxies.pagesForUnmanagedProxy, graceMs: 3 * MINUTE },
-    { on: 'morning', holds: proxies.pagesForUnmanagedProxy },
+    { on: 'morning', holds: proxies.remindsAboutProxies },
     { on: 'write', holds: proxies.cutsNoProxyOff },
     { on: 'write', holds: proxies.deletesNoHostUnderProxy },
     { on: 'event', holds: proxies.asksForMoveOutOnlyWhenAllowed },
     { on: 'verdict', holds: proxies.keepsSourceForProxies },
-    { on: 'phase', holds: proxies.closesProxyFollowUps },
+    { on: 'event', holds: proxies.confirmsProxyOnlyAfterMigrations },
   ],
   scheduling: [
     { on: 'event', holds: scheduling.startsOnlyWhenAllowed },

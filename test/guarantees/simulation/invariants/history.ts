@@ -72,6 +72,14 @@ export function listPosts({ request }: Subject, { journal }: World): Entry<'post
   return journal.list('post').filter(({ requestId }) => requestId === request.id);
 }
 
+/** Lists the daily reminders about the subject's request on the morning after the last request. */
+export function listMorningReminders(subject: Subject, world: World): Entry<'post'>[] {
+  const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
+  return listPosts(subject, world).filter(
+    ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
+  );
+}
+
 /** Whether the requester has the credential file of a cluster. */
 export function hasReceivedFile(key: string, { journal }: World): boolean {
   return journal

@@ -1,30 +1,34 @@
 /** Applications keep reaching their clusters through OBProxies, and no OBProxy is forgotten. */
 
-import type { ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
-import type { FollowUpKind } from '../../../../src/domain/events/follow-up-ref.ts';
 import { MINUTE, now } from '../../../support/system/virtual-time.ts';
-import { getStatus } from '../../../support/world/actors/slack-user.ts';
+import { createProxies } from '../../../support/world/inventory.ts';
 import type { Entry } from '../../../support/world/journal.ts';
-import { findCommonManager, findProxyManager, getOwnerKey } from '../../../support/world/presence.ts';
-import { ADMIN } from '../../../support/world/slack.ts';
+import {
+  findProxyManager,
+  getOwnerKey,
+  getPresence,
+  type OcpStates,
+} from '../../../support/world/presence.ts';
+import { ADMIN, readTopic } from '../../../support/world/slack.ts';
 import type { World } from '../../../support/world/world.ts';
 import {
   getBody,
   getRaceWindowMs,
   hadOcpFault,
   listEvents,
-  listPosts,
+  listMorningReminders,
+  listOperators,
   listRequestEntries,
   wasConsoleUsed,
-  wasRedirected,
 } from './history.ts';
 import { isAllowedToRun } from './scheduling.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-const NO_OCP_KINDS: readonly FollowUpKind[] = ['obproxy-out', 'obproxy-unmanaged'];
-
-function listRecordedProxies({ key, request }: Subject): ProxySpec[] {
-  return (request.spec.proxies ?? []).filter(({ requestedClusters }) => requestedClusters.includes(key));
+/** Lists the names of the OBProxies that really serve the cluster. */
+function listProxies({ key }: Subject, { setup }: World): string[] {
+  return createProxies(setup)
+    .filter(({ obLinks = [] }) => obLinks.map(getOwnerKey).includes(key))
+    .map(({ name }) => name);
 }
 
 function listMoves(name: string, { journal }: World): Entry<'proxy'>[] {
@@ -36,70 +40,85 @@ export function hasJustMoved(name: string, world: World): boolean {
   return listMoves(name, world).some(({ at }) => at > now() - getRaceWindowMs(world));
 }
 
-/** Lists the kinds of the OBProxy's follow-ups that users have closed. */
-function listClosedKinds(name: string, subject: Subject, world: World): FollowUpKind[] {
-  return listEvents(subject, world, 'follow-ups-closed')
-    .flatMap(({ event }) => event.followUps)
-    .filter(({ proxy }) => proxy === name)
-    .map(({ kind }) => kind);
+/** Whether the cluster has ever left the source while its request was responsible for it. */
+function hasClusterLeft(subject: Subject, world: World): boolean {
+  const { key, migration } = subject;
+  const isAbsent = (states: OcpStates) => getPresence(states.get('hz'), key) === 'absent';
+
+  // A cluster returns only through a takeover, and the journal has the OCPs' states before each one.
+  const absence = world.journal.entries.find((entry) => 'before' in entry && isAbsent(entry.before));
+  if (absence === undefined && !isAbsent(subject.states)) return false;
+
+  const wasSeen = listEvents(subject, world, 'cluster-checked').some(
+    ({ event }) => event.cluster === key && event.check.hasLeft,
+  );
+  if (wasSeen || migration.outcome === 'migrated' || migration.outcome === 'moved-out') return true;
+
+  // Moveout need not notice what a console does with a cluster whose migration never began, or has ended without it.
+  if (migration.outcome === 'not-migrated') return !wasConsoleUsed([key], world);
+  const endedAt = listEvents(subject, world, 'ended').at(-1)?.at ?? now();
+  if (absence !== undefined && absence.at <= endedAt) return true;
+
+  // A console's task takes a while, so it may have begun shortly before the end.
+  return !wasConsoleUsed([key], world, endedAt - MINUTE);
 }
 
-/** Returns when the subject's request ended, in virtual milliseconds; `undefined` while it is open. */
-function findEndTime(subject: Subject, world: World): number | undefined {
-  return listRequestEntries(subject, world).find(({ request }) => request.endedAt !== undefined)?.at;
-}
+/** Whether the OBProxy had to move first, and was out of the source when the subject's migration started. */
+function wasGoneAtStart(name: string, subject: Subject, world: World): boolean {
+  const order = subject.request.spec.proxies?.find((proxy) => proxy.name === name)?.order;
+  if (order !== 'proxy-first') return false;
 
-/** Whether no OCP has the OBProxy, and Moveout is both responsible for it and able to know that. */
-function mustReportLoss(name: string, subject: ShownSubject, world: World): boolean {
-  const moves = listMoves(name, world);
-  const loss = moves.at(-1);
-  if (loss === undefined || findProxyManager(subject.states, name) !== undefined) return false;
-
-  // Unreadable is not gone, so an OCP that once had the OBProxy keeps its last result.
-  const wasHiddenSince = (since: number) =>
-    moves.some(({ ocp }) => hadOcpFault(world, since, { ocp }) || world.bot.settings.removedOcps.has(ocp));
-  if (wasHiddenSince(now())) return false;
-
-  const closedKinds = listClosedKinds(name, subject, world);
-  if (closedKinds.some((kind) => NO_OCP_KINDS.includes(kind))) return false;
-
-  const endedAt = findEndTime(subject, world);
-  if (endedAt === undefined || (loss.at < endedAt && !wasHiddenSince(endedAt))) return true;
-
-  // A later loss is found by the hourly check of an open follow-up, which has certainly run by the morning.
-  const morning = world.journal.list('phase').find((phase) => phase.name === 'morning');
-  const wasChecked = morning !== undefined && morning.at > loss.at;
-  return wasChecked && subject.status.followUps.some(({ proxy }) => proxy === name);
-}
-
-function listLostProxies(subject: ShownSubject, world: World): string[] {
-  return listRecordedProxies(subject)
-    .map(({ name }) => name)
-    .filter((name) => mustReportLoss(name, subject, world));
-}
-
-/** While its request or its follow-up is open, the status says so if no OCP has a recorded OBProxy. */
-export function showsUnmanagedProxy(subject: ShownSubject, world: World): boolean {
-  return listLostProxies(subject, world).every((name) =>
-    subject.status.followUps.some(({ proxy, kind }) => proxy === name && NO_OCP_KINDS.includes(kind)),
+  const sourceMoves = listMoves(name, world).filter(({ ocp }) => ocp === 'hz');
+  return listEvents(subject, world, 'started').some(
+    (start) => sourceMoves.findLast(({ position }) => position < start.position)?.action === 'move-out',
   );
 }
 
-/** Once a request with a target has stalled or ended, such an OBProxy pages, and the administrators are mentioned. */
-export function pagesForUnmanagedProxy(subject: ShownSubject, world: World): boolean {
-  const { request, status } = subject;
-  const hasStopped = request.endedAt !== undefined || status.phase === 'needs-attention';
-  if (request.spec.target === undefined || !hasStopped) return true;
+/** Whether the request may have parted the OBProxy from the cluster, and no user has confirmed its move. */
+function needsConfirmation(name: string, subject: Subject, world: World): boolean {
+  const events = listRequestEntries(subject, world).map(({ event }) => event);
+  const askedIndex = events.findLastIndex(
+    (event) => event.type === 'proxy-move-out-requested' && event.proxies.includes(name),
+  );
+  const confirmedIndex = events.findLastIndex(
+    (event) => event.type === 'follow-ups-closed' && event.followUps.some(({ proxy }) => proxy === name),
+  );
+  if (confirmedIndex > askedIndex) return false;
 
-  return listLostProxies(subject, world).every((name) => {
-    const isPaging = status.unapprovedResults.some(({ proxy }) => proxy === name);
-    const wasPosted = listPosts(subject, world).some(
-      ({ notified, topic, place }) =>
-        (notified.includes(ADMIN) && topic?.kind === 'unapproved-result') ||
-        (place === 'direct' && wasRedirected(world)),
-    );
-    return isPaging && wasPosted;
-  });
+  return askedIndex >= 0 || wasGoneAtStart(name, subject, world) || hasClusterLeft(subject, world);
+}
+
+/** Each OBProxy that needs a confirmation has a follow-up, and the morning's reminder names it and mentions everyone. */
+export function remindsAboutProxies(subject: ShownSubject, world: World): boolean {
+  const names = listProxies(subject, world).filter((name) => needsConfirmation(name, subject, world));
+  if (names.length === 0) return true;
+
+  const reminder = listMorningReminders(subject, world).at(-1);
+  const mentionsEveryone = [...listOperators(subject), ADMIN].every((user) =>
+    reminder?.notified.includes(user),
+  );
+
+  // The journal has only the text of the notification.
+  const message = world.slack.messages.findLast(
+    (posted) => posted.requestId === subject.request.id && readTopic(posted)?.kind === 'daily-reminder',
+  );
+  const isReported = (name: string) =>
+    message?.blocks.includes(`\`${name}\``) && subject.status.followUps.some(({ proxy }) => proxy === name);
+  return mentionsEveryone && names.every(isReported);
+}
+
+/** An OBProxy's follow-up is closed only by a user, and only once the request's migrations of its clusters have ended. */
+export function confirmsProxyOnlyAfterMigrations(
+  { event }: Entry<'event'>,
+  subject: Subject,
+  world: World,
+): boolean {
+  if (event.type !== 'follow-ups-closed') return true;
+
+  const isConfirmed = listProxies(subject, world).some((name) =>
+    event.followUps.some(({ proxy }) => proxy === name),
+  );
+  return !isConfirmed || (event.actor !== 'moveout' && subject.migration.outcome !== undefined);
 }
 
 /** No cluster moves out while the source has its OBProxy, unless the source retains its address. */
@@ -138,7 +157,7 @@ export function asksForMoveOutOnlyWhenAllowed(
   return !isAsking || isAllowedToRun(subject, world);
 }
 
-/** The source may be shut down only once each OBProxy is in the OCP of its clusters, or a user has closed its follow-up. */
+/** The source may be shut down only once it has no OBProxy, and none needs a confirmation. */
 export function keepsSourceForProxies(
   { canShutDown }: Entry<'verdict'>,
   subject: Subject,
@@ -146,38 +165,7 @@ export function keepsSourceForProxies(
 ): boolean {
   if (!canShutDown) return true;
 
-  return listRecordedProxies(subject).every(({ name }) => {
-    const manager = findProxyManager(subject.states, name);
-    if (manager === 'hz') return false;
-    if (manager !== undefined && subject.managers.includes(manager)) return true;
-    return listClosedKinds(name, subject, world).length > 0 || wasWatchOver(name, subject, world);
-  });
-}
-
-/** Whether the OBProxy needed nothing at some time since the request's end. Moveout does not watch it after that. */
-function wasWatchOver(name: string, subject: Subject, world: World): boolean {
-  const endedAt = findEndTime(subject, world);
-  if (endedAt === undefined) return false;
-
-  const moves = listMoves(name, world);
-  const hasStayed = subject.migration.outcome !== 'migrated' && subject.migration.outcome !== 'moved-out';
-  const wasInPlace = hasStayed || moves.some(({ action }) => action === 'takeover');
-  // A console's task takes a while, so it may have begun shortly before the last check.
-  const wasMovedLater =
-    moves.some(({ at }) => at >= endedAt) || wasConsoleUsed([subject.key], world, endedAt - MINUTE);
-  return wasInPlace && (wasMovedLater || hadOcpFault(world, endedAt));
-}
-
-/** An OBProxy's follow-up closes without a click once the target has it and all of its clusters. */
-export function closesProxyFollowUps(phase: Entry<'phase'>, subject: Subject, world: World): boolean {
-  if (phase.name !== 'proxies-moved' || world.bot.settings.removedOcps.size > 0) return true;
-
-  const { request, states } = subject;
-  const open = getStatus(world, request)?.followUps.map(({ proxy }) => proxy);
-  return listRecordedProxies(subject)
-    .filter(
-      ({ name, serves }) =>
-        findProxyManager(states, name) === 'sh' && findCommonManager(states, serves) === 'sh',
-    )
-    .every(({ name }) => open !== undefined && !open.includes(name));
+  return listProxies(subject, world).every(
+    (name) => findProxyManager(subject.states, name) !== 'hz' && !needsConfirmation(name, subject, world),
+  );
 }

@@ -19,8 +19,8 @@ import {
   isRefusal,
   LAGGING_MODES,
   listEvents,
+  listMorningReminders,
   listOperators,
-  listPosts,
   listWrites,
   wasConsoleUsed,
   wasMovedOutInConsole,
@@ -223,10 +223,7 @@ export function reportsWhatIsMissing(subject: ShownSubject, world: World): boole
         kinds.includes(followUp.kind) &&
         (followUp.kind !== 'backups-off' || followUp.scope === scope),
     );
-  const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
-  const [reminder, repeat] = listPosts(subject, world).filter(
-    ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
-  );
+  const [reminder, repeat] = listMorningReminders(subject, world);
   const isRoutine = lacks.every(
     ({ kinds }) => kinds.includes('credential-import') || kinds.includes('backup-check'),
   );

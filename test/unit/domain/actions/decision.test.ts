@@ -18,6 +18,7 @@ import type { Actor } from '../../../../src/domain/actions/permissions.ts';
 import type { ActionKind, ClusterLocations } from '../../../../src/domain/events/events.ts';
 import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../../../src/domain/inventory/selection.ts';
+import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY, TWO_PROXIES } from '../../../support/domain/proxies.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import {
   ADA,
@@ -572,5 +573,32 @@ describe('Close Follow-Ups', () => {
     const decision = close(builder, [{ kind: 'backups-off', cluster: PAYMENTS, scope: 'crm' }], 'Retired');
 
     expect(decision).toEqual({ kind: 'denied', denial: 'action-unavailable' });
+  });
+});
+
+describe('Close Follow-Ups for an OBProxy', () => {
+  const first: FollowUpRef = { kind: 'obproxy-move', proxy: PROXY.name };
+  const second: FollowUpRef = { kind: 'obproxy-move', proxy: LOYALTY_PROXY.name };
+  const startSecondMigration = () => buildRequest(TWO_PROXIES).approve().migrate().nextMigration().moveOut();
+
+  it('is not offered while the only follow-up awaits its migration', () => {
+    const { status } = buildRequest(TWO_PROXIES).approve().record(MOVE_OUT_REQUESTED);
+
+    expect(status.actions.map(({ kind }) => kind)).not.toContain('close-follow-ups');
+  });
+
+  it('is denied while its migration runs, even with a reason', () => {
+    const decision = decideClick(startSecondMigration(), 'close-follow-ups', {
+      followUps: [second],
+      reason: 'Done',
+    });
+
+    expect(decision).toEqual({ kind: 'denied', denial: 'action-unavailable' });
+  });
+
+  it('closes only the one whose migration has ended, and needs no reason', () => {
+    const decision = decideClick(startSecondMigration(), 'close-follow-ups', { followUps: [first, second] });
+
+    expect(decision).toMatchObject({ kind: 'allowed', events: [{ followUps: [first] }] });
   });
 });

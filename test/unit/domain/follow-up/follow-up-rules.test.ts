@@ -1,11 +1,6 @@
 /**
  * How each kind of follow-up behaves. Every test lists all kinds that have one trait, the most urgent first.
  *
- * Of an OBProxy's kinds, `obproxy-out` means that no OCP lists it, as planned, and `obproxy-unmanaged` that it is still
- * out although its request has stalled or ended. `obproxy-mismatch` means that it is not wholly in its clusters' OCP,
- * and `obproxy-left-behind` that the source still has it. A user confirms
- * `obproxy-requested` if it has stayed although Moveout asked for its move-out.
- *
  * Of a cluster's kinds, `managed-twice`, `unmanaged` and `location-unknown` mean that a check found it in two OCPs,
  * found it in none, or could not tell. `backups-off` and `backups-unknown` mean that a check found a strategy
  * missing, or could not read it. The others are tasks that a user confirms: finishing a `hand-off`, the
@@ -52,32 +47,22 @@ describe('a follow-up', () => {
       'managed-twice',
       'unmanaged',
       'location-unknown',
-      'obproxy-unmanaged',
-      'obproxy-out',
-      'obproxy-mismatch',
       'backups-off',
       'backups-unknown',
-      'obproxy-left-behind',
     ]);
   });
 
-  // Compared with the list above, `unmanaged`, `obproxy-out`, `backups-off` and `backups-unknown` are missing.
+  // Compared with the list above, `unmanaged`, `backups-off` and `backups-unknown` are missing.
   it('needs no reason without a target if it is about a takeover or backups, which are left to the users', () => {
     const kindsWithReason = listKinds((followUp) => needsReason(followUp, WITHOUT_TARGET));
 
-    expect(kindsWithReason).toEqual([
-      'managed-twice',
-      'location-unknown',
-      'obproxy-unmanaged',
-      'obproxy-mismatch',
-      'obproxy-left-behind',
-    ]);
+    expect(kindsWithReason).toEqual(['managed-twice', 'location-unknown']);
   });
 
-  it('is critical if two OCPs manage a cluster, or none manages a cluster or an OBProxy that should have one', () => {
+  it('is critical if two OCPs manage a cluster, or none manages a cluster that should have one', () => {
     const critical = listKinds((followUp) => getFollowUpRule(followUp, WITH_TARGET).urgency === 'critical');
 
-    expect(critical).toEqual(['managed-twice', 'unmanaged', 'obproxy-unmanaged']);
+    expect(critical).toEqual(['managed-twice', 'unmanaged']);
   });
 
   it('is not critical for an unmanaged cluster without a target, because that is what was approved', () => {
@@ -85,19 +70,13 @@ describe('a follow-up', () => {
       (followUp) => getFollowUpRule(followUp, WITHOUT_TARGET).urgency === 'critical',
     );
 
-    expect(critical).toEqual(['managed-twice', 'obproxy-unmanaged']);
+    expect(critical).toEqual(['managed-twice']);
   });
 
   it('keeps its cluster out of other requests, unless it is about an OBProxy', () => {
     const kindsWithoutLock = listKinds((followUp) => !getFollowUpRule(followUp, WITH_TARGET).locksCluster);
 
-    expect(kindsWithoutLock).toEqual([
-      'obproxy-unmanaged',
-      'obproxy-out',
-      'obproxy-mismatch',
-      'obproxy-left-behind',
-      'obproxy-requested',
-    ]);
+    expect(kindsWithoutLock).toEqual(['obproxy-move']);
   });
 
   it('is a reason to post the checklist, except for three ordinary steps for which the card is enough', () => {
@@ -105,7 +84,7 @@ describe('a follow-up', () => {
       (followUp) => !getFollowUpRule(followUp, WITH_TARGET).needsChecklist,
     );
 
-    expect(kindsWithoutChecklist).toEqual(['obproxy-requested', 'credential-import', 'backup-check']);
+    expect(kindsWithoutChecklist).toEqual(['obproxy-move', 'credential-import', 'backup-check']);
   });
 });
 

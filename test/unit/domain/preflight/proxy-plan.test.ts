@@ -14,7 +14,7 @@ import {
   planProxies,
 } from '../../../../src/domain/preflight/proxy-plan.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
-import { listServersIn, PROXY } from '../../../support/domain/proxies.ts';
+import { PROXY } from '../../../support/domain/proxies.ts';
 import { PAYMENTS } from '../../../support/domain/requests.ts';
 
 const ORDERS = 'orders:1002';
@@ -22,7 +22,7 @@ const ORDERS = 'orders:1002';
 const LISTED_PROXY: ListedProxy = {
   name: 'odp',
   workMode: 'RS_LIST',
-  servers: listServersIn('hz'),
+  servers: PROXY.servers,
   serves: [ORDERS, PAYMENTS],
 };
 /** Host 1 of `orders`, which also runs `odp`. */

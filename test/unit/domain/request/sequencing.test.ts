@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
-import { MOVE_OUT_REQUESTED, PROXY, PROXY_IN_SOURCE } from '../../../support/domain/proxies.ts';
+import { MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import { isoAtMinute, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
@@ -124,16 +124,17 @@ describe("the first migration's wait for a user to move an OBProxy out", () => {
     return builder.atMinute(5).record({ ...MOVE_OUT_REQUESTED, until: isoAtMinute(120) });
   }
 
-  it('continues unchanged after a check finds the OBProxy still in the source', () => {
+  it('continues unchanged after another migration is blocked', () => {
     const builder = beginWaitAtMinute5();
 
-    builder.atMinute(6).recordLifecycle({ type: 'proxy-checked', proxy: PROXY.name, check: PROXY_IN_SOURCE });
+    builder.atMinute(6).nextMigration().stall({ reason: 'blocked' });
 
     expect(builder.request.proxyWait).toEqual({
       migration: 0,
       proxies: [PROXY.name],
       since: isoAtMinute(5),
       until: isoAtMinute(120),
+      groupDurationMs: MOVE_OUT_REQUESTED.groupDurationMs,
     });
   });
 

@@ -130,23 +130,22 @@ describe("a cluster that the source does not link to another request's OBProxy",
     order: 'proxy-first',
   };
 
-  /** Returns the requirements for `orders`, while the request for `payments` watches the OBProxy of both. */
-  async function fetchRequirementsWithProxy(location: { isInSource: boolean; hasLeft: boolean }) {
+  /** Returns the requirements for `orders`, while the request for `payments` has recorded the OBProxy of both. */
+  async function fetchRequirementsWithProxy({ hasFollowUp }: { hasFollowUp: boolean }) {
     const { engine, request, sh } = await createEngineWithTarget(buildRequest({ proxies: [SHARED_PROXY] }));
-    // Without `servers`, no other OCP has the OBProxy. So it is in no OCP unless it is in the source.
-    const proxyChecks = { odp: { ...location, servers: [], clusters: [] } };
-    vi.spyOn(engine.requestStore, 'listActive').mockResolvedValue([{ ...request, proxyChecks }]);
+    const departingProxies = hasFollowUp ? [SHARED_PROXY.name] : [];
+    vi.spyOn(engine.requestStore, 'listActive').mockResolvedValue([{ ...request, departingProxies }]);
     return (await fetchTargetRequirements(engine, sh, [ORDERS_CLUSTER])).takeoverRequirements;
   }
 
-  it('is proxied if that OBProxy is in no OCP, because the source has forgotten its links', async () => {
-    const { proxied } = await fetchRequirementsWithProxy({ isInSource: false, hasLeft: true });
+  it('is proxied if that OBProxy has a follow-up, because the source may have forgotten its links', async () => {
+    const { proxied } = await fetchRequirementsWithProxy({ hasFollowUp: true });
 
     expect(proxied).toEqual([ORDERS]);
   });
 
-  it('is not proxied if that OBProxy is still in the source, which knows its links', async () => {
-    const { proxied } = await fetchRequirementsWithProxy({ isInSource: true, hasLeft: false });
+  it('is not proxied if that OBProxy has no follow-up, because the source knows its links', async () => {
+    const { proxied } = await fetchRequirementsWithProxy({ hasFollowUp: false });
 
     expect(proxied).toEqual([]);
   });

@@ -1,26 +1,17 @@
-/**
- * The thread's messages about an OBProxy with two servers, which must move out before its cluster `payments`. Each test
- * begins when Grace has approved Ada's request, and Moveout has just asked for the OBProxy's move-out.
- */
+/** The thread's messages about OBProxies. Grace has approved Ada's request. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { findHeadlineProblem } from '../../../../src/domain/status/severity.ts';
-import { PROXY, PROXY_IN_NO_OCP, PROXY_IN_TARGET } from '../../../support/domain/proxies.ts';
+import { renderCard } from '../../../../src/slack/views/card/card.ts';
+import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY, TWO_PROXIES } from '../../../support/domain/proxies.ts';
 import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
 import { ExampleBuilder } from '../../../support/views/example-builder.ts';
 import { createSnapshotView, MemoryThread, THREAD_ADMIN } from '../../../support/views/memory-thread.ts';
-import {
-  askForMoveOut,
-  buildProxy,
-  seeProxiesGone,
-  seeProxyTakeover,
-} from '../../../support/views/proxy-steps.ts';
+import { askForMoveOut, buildProxy } from '../../../support/views/proxy-steps.ts';
 
 // The replies that mention someone.
 const MOVE_OUT = { topic: 'proxy-move-out', users: [ADA] };
 const WITHDRAWAL = { topic: 'proxy-withdrawal', users: [ADA] };
-/** The alert about an OBProxy that no OCP manages. */
-const ALERT = { topic: 'unapproved-result', users: [ADA, GRACE, THREAD_ADMIN] };
-const ALL_CLEAR = { topic: 'all-clear', users: [ADA, GRACE] };
+const TURN = { topic: 'event', users: [ADA] };
+const REMINDER = { topic: 'daily-reminder', users: [ADA, GRACE, THREAD_ADMIN] };
 
 let builder: ExampleBuilder;
 let thread: MemoryThread;
@@ -51,12 +42,12 @@ function countMoveOutMessages(): number {
 }
 
 describe('the request to move an OBProxy out', () => {
-  it('mentions only the requester, and gets no reminder, even in the morning', async () => {
+  it('mentions only the requester, and has no reminder besides the daily one', async () => {
     expect(await publish()).toEqual([MOVE_OUT]);
 
     // The request was made at 21:00, so this is past the daily reminder at 09:00.
     builder.waitMinutes(13 * 60);
-    expect(await publish()).toEqual([]);
+    expect(await publish()).toEqual([REMINDER]);
   });
 
   it('is edited, without a mention, once the OBProxy is gone', async () => {
@@ -96,95 +87,77 @@ describe('the request to move an OBProxy out', () => {
   });
 });
 
-describe('an OBProxy that is in no OCP', () => {
-  it('alerts everyone once when the request ends, and gives the all-clear only when both servers are taken over', async () => {
-    seeProxiesGone(builder).migrate();
-    expect(await publish()).toEqual([ALERT]);
+describe('a request with one OBProxy in each order', () => {
+  const RESTART_WARNING = 'Do not restart OBProxy `odp` ';
+  const RETENTION_WARNING = 'Moved Out records* until OBProxy `loyalty-proxy` ';
 
-    seeProxyTakeover(builder, { serverCount: 1 });
-    expect(await publish()).toEqual([]);
-
-    seeProxyTakeover(builder, { serverCount: 2 });
-    expect(await publish()).toEqual([ALL_CLEAR]);
-  });
-
-  it('alerts when its request stalls, gives no all-clear when that merely continues, and alerts again at the end', async () => {
-    seeProxiesGone(builder).moveOut().stall({ reason: 'unreachable' });
-    expect(await publish()).toContainEqual(ALERT);
-
-    builder.chooseRecovery('retry');
-    expect(await publish()).toEqual([]);
-    builder.waitMinutes(2);
-    expect(await publish()).toEqual([]);
-
-    builder.takeOver().check().end('migrated');
-    expect(await publish()).toEqual([ALERT]);
-  });
-
-  it('closes the alert without an all-clear when a user closes the follow-up, because nothing was taken over', async () => {
-    seeProxiesGone(builder).migrate();
-    await publish();
-    builder.closeFollowUps({ reason: 'It is retired.' });
-
-    expect(await publish()).toEqual([]);
-    expect(thread.getCursor().alerts).toEqual({});
-  });
-
-  it('makes a blocked migration critical, and leaves the blockage in the headline, because that holds the takeover up', () => {
-    seeProxiesGone(builder).stall({ reason: 'blocked' });
-    const { status } = createSnapshotView(builder.request, builder);
-
-    expect(status.severity).toBe('critical');
-    // This is the code of a blocked migration.
-    expect(findHeadlineProblem(status)?.code).toBe('preflight-failed');
-  });
-
-  it.each([
-    { cause: 'the target cannot be read', proxy: PROXY, check: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] } },
-    { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: PROXY_IN_NO_OCP },
-  ])(
-    'causes an alert that does not say "is in no OCP" if $cause, because a takeover could have gone unseen',
-    async ({ proxy, check }) => {
-      builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [proxy] }).approve();
-      builder.recordLifecycle({ type: 'proxy-checked', proxy: proxy.name, check }).migrate();
-
-      expect(await publish()).toEqual([ALERT]);
-      expect(thread.posts.map(({ text }) => text).join()).not.toContain('is in no OCP');
-    },
-  );
-});
-
-describe('two OBProxies that must both move out first', () => {
   beforeEach(async () => {
-    const proxies = ['obproxy_pay', 'obproxy_web'].map((name) => ({ ...PROXY, name }));
-    builder = askForMoveOut(new ExampleBuilder({ ...EXAMPLE_SPEC, proxies }).approve());
+    builder = new ExampleBuilder({ ...EXAMPLE_SPEC, ...TWO_PROXIES }).approve();
     thread = new MemoryThread();
-    await thread.sync(builder);
+    await thread.sync(builder.record(MOVE_OUT_REQUESTED, { type: 'proxies-left' }));
   });
 
-  /** Lists the OBProxies in the first line of the replies with this topic. */
-  function listNamedProxies(kind: 'proxy-withdrawal' | 'all-clear'): string[] {
-    const replies = thread.posts.filter(({ topic }) => topic?.kind === kind);
-    return replies.flatMap(({ text }) => text.split('\n')[0]?.match(/obproxy_\w+/g) ?? []);
+  function listTexts(kind: string): string[] {
+    return thread.posts.filter(({ topic }) => topic?.kind === kind).map(({ text }) => text);
   }
 
-  it('have the request for a move-out withdrawn only for the one that is still in the source', async () => {
-    builder.recordLifecycle({ type: 'proxy-checked', proxy: 'obproxy_pay', check: PROXY_IN_NO_OCP }).pause();
+  it('posts the procedure only once', async () => {
+    await thread.sync(builder.migrate());
+    await thread.sync(
+      builder
+        .nextMigration()
+        .migrate()
+        .waitMinutes(24 * 60),
+    );
 
-    await publish();
-
-    expect(listNamedProxies('proxy-withdrawal')).toEqual(['obproxy_web']);
+    expect(listTexts('proxy-procedure')).toHaveLength(1);
   });
 
-  it("get an all-clear only for the one that was taken over, if a user has closed the other's follow-up", async () => {
-    seeProxiesGone(builder).migrate();
-    await publish();
+  it("mentions the requester once when the first OBProxy's group has ended, although the request goes on", async () => {
+    builder.moveOut().takeOver();
+    expect(await publish()).toEqual([]);
 
-    const followUps = builder.status.followUps.filter(({ proxy }) => proxy === 'obproxy_pay');
-    builder.recordLifecycle({ type: 'follow-ups-closed', followUps, reason: 'It is retired.' }, GRACE);
-    builder.recordLifecycle({ type: 'proxy-checked', proxy: 'obproxy_web', check: PROXY_IN_TARGET });
-    await publish();
+    builder.check().end('migrated').nextMigration().moveOut();
+    expect(await publish()).toEqual([TURN]);
+    expect(listTexts('event').at(-1)).toContain(PROXY.name);
+    expect(listTexts('event').at(-1)).not.toContain(LOYALTY_PROXY.name);
 
-    expect(listNamedProxies('all-clear')).toEqual(['obproxy_web']);
+    expect(await publish()).toEqual([]);
+  });
+
+  it('raises no alert at its end, but mentions everyone in the morning', async () => {
+    await thread.sync(builder.migrateRest());
+    expect(thread.getCursor().alerts ?? {}).toEqual({});
+
+    builder.waitMinutes(13 * 60);
+    expect(await publish()).toEqual([REMINDER]);
+  });
+
+  it('warns against the restart in the alert about a stall', async () => {
+    await thread.sync(builder.moveOut().stall({ reason: 'rejected' }));
+
+    expect(listTexts('alert')).toEqual([expect.stringContaining(RESTART_WARNING)]);
+  });
+
+  it('warns against the restart in the alert about an unapproved result', async () => {
+    await thread.sync(builder.migrate().recheck({ ocps: [] }));
+
+    expect(listTexts('unapproved-result')).toEqual([expect.stringContaining(RESTART_WARNING)]);
+  });
+
+  it.each<{ title: string; act: () => void }>([
+    { title: 'during a migration', act: () => builder.moveOut() },
+    { title: 'during a stall', act: () => builder.moveOut().stall({ reason: 'rejected' }) },
+    { title: 'after its end', act: () => builder.migrate() },
+  ])('has both warnings on the card and in the reminder $title', async ({ act }) => {
+    builder.migrate().nextMigration();
+    act();
+    await thread.sync(builder.waitMinutes(13 * 60));
+
+    const card = JSON.stringify(renderCard(createSnapshotView(builder.request, builder)));
+    for (const text of [card, listTexts('daily-reminder').join()]) {
+      expect(text).toContain(RESTART_WARNING);
+      expect(text).toContain(RETENTION_WARNING);
+    }
   });
 });

@@ -26,12 +26,12 @@ describe('the severity of a request', () => {
     expect(critical.map(({ title }) => title)).toEqual([]);
   });
 
-  it('is none for an OBProxy that is still in the source while the request only pauses after its first cluster', () => {
+  it('is none for the follow-up of an OBProxy while the request only pauses after its first cluster', () => {
     expect(buildExample('canary-with-obproxy').view.status.severity).toBe('none');
   });
 
-  it('is a warning for an OBProxy that is still in the source after the request has ended', () => {
-    expect(buildExample('follow-up-obproxy-left-behind').view.status.severity).toBe('warning');
+  it('is a warning for the follow-up of an OBProxy after the request has ended', () => {
+    expect(buildExample('follow-up-obproxy-move').view.status.severity).toBe('warning');
   });
 });
 

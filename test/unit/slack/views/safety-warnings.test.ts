@@ -9,9 +9,9 @@ const ended = listExamples(['single']).filter(({ view }) => view.status.endedAt 
 describe('a safety warning', () => {
   it.each([
     { danger: 'restarting an OBProxy', warning: /Do not restart/ },
-    { danger: 'interrupted connections', warning: /interrupts? connections/ },
+    { danger: 'the metadata cluster', warning: /may reach its own data/ },
     { danger: "OCP's Delete button", warning: /Never click Delete/ },
-    { danger: 'removing the Moved Out records', warning: /keep its Moved Out records/ },
+    { danger: 'removing the Moved Out records', warning: /Keep OCP hz and its Moved Out records/ },
     { danger: 'running unmanaged', warning: /without monitoring and backups/ },
   ])('about $danger stays on a finished card whenever the full instructions have it', ({ warning }) => {
     const warned = ended.filter(({ view }) => warning.test(formatFollowUpItems(view).join()));

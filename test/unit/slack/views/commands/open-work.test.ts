@@ -1,7 +1,8 @@
 /** The entries that App Home and `/moveout status` show for open requests and follow-ups. */
+
 import { describe, expect, it } from 'vitest';
-import { listMovedOutProxies } from '../../../../../src/domain/status/proxy-status.ts';
-import { collectOpenWork, renderAttention } from '../../../../../src/slack/views/commands/open-work.ts';
+import { collectOpenWork } from '../../../../../src/slack/views/commands/open-work.ts';
+import { formatListEntry } from '../../../../../src/slack/views/commands/request-list.ts';
 import { buildExample, type ExampleName, listExamples } from '../../../../support/views/example-requests.ts';
 
 describe('what needs attention', () => {
@@ -9,7 +10,7 @@ describe('what needs attention', () => {
     const states: ExampleName[] = [
       'problem-task-failed',
       'follow-up-backups-off',
-      'follow-up-obproxy-requested',
+      'obproxy-wait',
       'awaiting-approval',
       'pause-operator',
     ];
@@ -20,22 +21,13 @@ describe('what needs attention', () => {
     expect(attention.map(({ request }) => request?.cardLink)).toEqual(states);
   });
 
-  it.each([
-    { situation: 'in its own entry', stallCount: 0 },
-    { situation: 'even if 20 stalls crowd its entry out', stallCount: 20 },
-  ])('warns against restarting an OBProxy that is out, $situation', ({ stallCount }) => {
-    const stalledRequests = Array.from(
-      { length: stallCount },
-      () => buildExample('problem-task-failed').view,
-    );
-    const examples = listExamples(['single']).filter(
-      ({ view }) => listMovedOutProxies(view.status).length > 0,
-    );
+  it('gives no orders about an OBProxy, and neither does a list of requests', () => {
+    const examples = listExamples(['single']).filter(({ view }) => view.status.proxies.length > 0);
     expect(examples).not.toEqual([]);
 
     for (const { title, view } of examples) {
-      expect(JSON.stringify(renderAttention(collectOpenWork([...stalledRequests, view]))), title).toContain(
-        'Do not restart',
+      expect(JSON.stringify([collectOpenWork([view]), formatListEntry(view)]), title).not.toMatch(
+        /(Move|Take over|Leave|Look up|restart) OBProx/,
       );
     }
   });

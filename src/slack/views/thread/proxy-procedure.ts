@@ -1,0 +1,57 @@
+/**
+ * The one message with the steps for moving an OBProxy. The runbook has the same steps.
+ *
+ * They follow OCP's pages "Take over an OBProxy" and "Move out an OBProxy cluster":
+ * https://github.com/oceanbase/ocp-doc/blob/d1568df1fa8395ce1c80674329b976df6e34df62/en-US/1850.ocp-om-best-practices/1230.moveout-the-obproxy-cluster.md
+ */
+
+import type { ProxySpec } from '../../../domain/cluster/proxy.ts';
+import { groupBy } from '../../../lib/grouping.ts';
+import { formatButtonReference } from '../../text/actions.ts';
+import { formatOcpLink } from '../../text/links.ts';
+import { formatProxies, formatTarget } from '../../text/lists.ts';
+import { formatSteps } from '../../text/next-step.ts';
+import { PROCEDURE_TITLE } from '../../text/proxies.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import type { Reply } from './reply.ts';
+
+const TIMING: Readonly<Record<ProxySpec['order'], string>> = {
+  'proxy-first': 'Do steps 1 to 3 in advance, and step 4 only while Moveout asks for it.',
+  'clusters-first':
+    'Do steps 1 to 3 in advance. Do the others in one quiet hour, after the clusters of its applications are migrated, or when another request asks for it.',
+};
+
+/** Formats the procedure for all of a request's OBProxies. It depends only on the spec, so it never goes out of date. */
+export function formatProxyProcedure(view: RequestView): Reply {
+  const { status } = view;
+  const { source } = status;
+  const target = formatTarget(status);
+
+  const timings = groupBy(status.proxies, ({ order }) => order).map(
+    (group) =>
+      `• ${group.length > 1 ? 'Each of the ' : ''}${formatProxies(group)}: ${TIMING[group[0].order]}`,
+  );
+  const steps = formatSteps([
+    `*Check its links.* In ${formatOcpLink(source, view)}, open OBProxy, and note its clusters, servers, startup mode and parameters. Do not move it while OCP ${source} reaches its own data through it. Do not unlink an application's cluster, which cuts that application off.`,
+    `*Prepare its new place.* In ${formatOcpLink(status.target, view)}, create an OBProxy cluster with the same startup mode, and copy the parameters to it. For OceanBase 4.x, add a V4 OBProxy to it too.`,
+    '*Check its servers.* Each must be running, installed from the RPM, and the only OBProxy on its host. Connect to each cluster through each server once.',
+    `*Move it out.* In OCP ${source}, click More > Migrate OBProxy Cluster, and export any load balancer settings. Select no host that also runs something else. *Do not restart it before its takeover*, or applications lose the database. Avoid server changes and switchovers in its clusters too.`,
+    `*Take it over* once ${target} lists all clusters of its applications. There, add its hosts, link those clusters to the new OBProxy cluster, and click Take over OBProxy. *This interrupts connections.*`,
+    `*Test it* with an application's own connection string, and then click ${formatButtonReference('close-follow-ups', status)} on the card. Moveout does not verify the takeover.`,
+  ]);
+
+  return {
+    text: [
+      `*${PROCEDURE_TITLE}*`,
+      ...timings,
+      '',
+      steps,
+      '',
+      `If it has moved out already, do not restart it, and do steps 2, 5 and 6. *Details* on the card has what OCP ${source} reported about it.`,
+      'If only some of its clusters were migrated, request the others before its takeover.',
+      `If its clusters have stayed in OCP ${source} or come back, it belongs there. Leave it, or take it over there again, and then do step 6.`,
+    ].join('\n'),
+    notification: PROCEDURE_TITLE,
+    topic: { kind: 'proxy-procedure' },
+  };
+}

@@ -1,0 +1,79 @@
+/** The turn of `payments`, whose two OBProxies must both move out first. */
+import { describe, expect, it } from 'vitest';
+import type { ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
+import type { RequestSpec } from '../../../../src/domain/events/events.ts';
+import { describeMoveOutRequest } from '../../../../src/domain/steps/proxies.ts';
+import { buildCalendar } from '../../../support/domain/calendars.ts';
+import { managing } from '../../../support/domain/ocp-states.ts';
+import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { CARDS, isoAtMinute, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { JUST_APPROVED, NEXT_PASS, type StepSituation, withEvents } from './situations.ts';
+import { runPasses, testSteps } from './step-cases.ts';
+
+const WEB_PROXY: ProxySpec = { ...PROXY, name: 'web', servers: [{ ip: '10.0.7.1', sqlPort: 2883 }] };
+
+function withListedProxies(...proxies: ProxySpec[]): StepSituation {
+  return { spec: { proxies: [PROXY, WEB_PROXY] }, hz: { ...managing(), overrides: { proxies } } };
+}
+
+describe('a migration whose OBProxies move first', () => {
+  testSteps([
+    {
+      title: 'records the one that has left unasked',
+      given: withListedProxies(PROXY),
+      effects: [{ type: 'proxies-found-gone', proxies: ['web'] }],
+    },
+    {
+      title: 'then asks only for the other one',
+      given: withListedProxies(PROXY),
+      later: [NEXT_PASS],
+      effects: [{ type: 'proxy-move-out-requested', proxies: ['odp'] }],
+    },
+    {
+      title: 'records both before it starts, if both have left unasked',
+      given: withListedProxies(),
+      effects: [{ type: 'proxies-found-gone', proxies: ['odp', 'web'] }],
+    },
+    {
+      title: 'only ends its wait if they have left as asked',
+      given: withEvents(withListedProxies(), { ...MOVE_OUT_REQUESTED, proxies: ['odp', 'web'] }),
+      effects: ['proxies-left'],
+    },
+  ]);
+});
+
+describe('the request for a move-out, at 10:30,', () => {
+  /** The group has the first and the last of three migrations. */
+  function approveGroup(spec: Partial<RequestSpec> = {}): RequestBuilder {
+    const proxies = [{ ...PROXY, requestedClusters: [PAYMENTS, CARDS] }, LOYALTY_PROXY];
+    return buildRequest({ ...THREE_MIGRATIONS, proxies, ...spec }).approve();
+  }
+
+  async function describeRequest({ request }: RequestBuilder) {
+    const { context } = await runPasses({ given: JUST_APPROVED });
+    const calendar = buildCalendar({ offPeak: 'Mon-Sun 10:00-15:00' });
+    return describeMoveOutRequest({ ...context, request, calendar }, [PROXY.name]);
+  }
+
+  it('guesses 15 minutes for each cluster of its own group', async () => {
+    expect(await describeRequest(approveGroup())).toMatchObject({
+      migrations: [0, 2],
+      groupDurationMs: 30 * 60_000,
+    });
+  });
+
+  it('uses the duration of a finished migration instead, and does not count that one', async () => {
+    const builder = approveGroup().nextMigration().nextMigration();
+    builder.moveOut().waitMinutes(7).takeOver().end('migrated');
+
+    expect(await describeRequest(builder)).toMatchObject({ groupDurationMs: 7 * 60_000 });
+  });
+
+  it('has the end of the off-peak hours only if the request keeps to them', async () => {
+    const offPeak = approveGroup({ start: { kind: 'off-peak' } });
+
+    expect(await describeRequest(offPeak)).toMatchObject({ offPeakEndsAt: isoAtMinute(5 * 60) });
+    expect(await describeRequest(approveGroup())).toMatchObject({ offPeakEndsAt: undefined });
+  });
+});
