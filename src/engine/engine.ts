@@ -5,7 +5,8 @@ import { COMMAND_TIMEOUT_MS } from '../ports/engine.ts';
 import type { EngineContext } from './context.ts';
 import { checkFollowUps } from './follow-up/follow-up-checker.ts';
 import { assessOcp } from './follow-up/ocp-assessment.ts';
-import { fetchListings, fetchSelectedFacts } from './observation/cluster-facts.ts';
+import { fetchListings, fetchMetadataSuspicions, fetchSelectedFacts } from './observation/cluster-facts.ts';
+import { createReader } from './observation/reader.ts';
 import { fetchTaskReport } from './observation/task-reader.ts';
 import { getOcpByName } from './ocp-lookup.ts';
 import { handleAction, prepareAction } from './request/action-handler.ts';
@@ -50,6 +51,8 @@ export function createEngine(context: EngineContext): Engine {
     fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),
     fetchPreselection: (ocpName, keys) => fetchPreselection(display, getOcpByName(display, ocpName), keys),
+    fetchMetadataSuspicions: (ocpName, keys) =>
+      fetchMetadataSuspicions(createReader(context).from(ocpName), keys),
     fetchSelectedFacts: (...args) => fetchSelectedFacts(context, ...args),
     hasSshCredential: (ocpName) => hasSshCredential(getOcpByName(context, ocpName), COMMAND_TIMEOUT_MS),
     fetchTargetRequirements: (ocpName, clusters) =>

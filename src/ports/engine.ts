@@ -3,6 +3,7 @@ import type { ActionInput, Denial } from '../domain/actions/decision.ts';
 import type { BackupSupport } from '../domain/backup/backup-strategy.ts';
 import type { Cluster, ClusterSummary, OcpListing } from '../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
+import type { MetadataSuspicions } from '../domain/cluster/metadata.ts';
 import type { TaskReport } from '../domain/cluster/task.ts';
 import type { ActionKind, RequestSpec } from '../domain/events/events.ts';
 import type { DecommissionAssessment } from '../domain/inventory/decommission.ts';
@@ -88,6 +89,8 @@ interface DisplayQueries {
   countEligibleClusters(listings: readonly OcpListing[]): Promise<ReadonlyMap<string, number>>;
   /** Proposes the clusters for an OCP's next request. With `keys`, it considers only those and their standbys. */
   fetchPreselection(ocpName: string, keys?: readonly string[]): Promise<Preselection>;
+  /** Reads the tenants of the clusters with these keys, to find out which may store the OCP's own data. */
+  fetchMetadataSuspicions(ocpName: string, keys: readonly string[]): Promise<MetadataSuspicions>;
   /** Reads the facts of the clusters with these keys, grouped into migrations, unless they exceed a request's limit. */
   fetchSelectedFacts(
     ocpName: string,

@@ -92,7 +92,7 @@ const sharedProxy = { name: 'odp-pay', serves: ['orders:1002', 'crm:1', 'ledger:
 const proxyFirstForm = buildForm(
   [[buildClusterFacts({ hosts: [buildExampleHost(1), proxyHost] }, { proxies: [sharedProxy] })]],
   'sh',
-  { proxyNeighbors: { eligible: [['crm:1'], ['ledger:1']], suspectedKeys: [] } },
+  { proxyNeighbors: { eligible: [['crm:1'], ['ledger:1']], suspicions: {} } },
 );
 
 /** Builds an off-peak form for a source before V4.3.5, in which each cluster has an OBProxy of its own. */

@@ -16,7 +16,7 @@ import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { rejectCall, replaceRows } from '../support/stories/ocp-variation.ts';
+import { replaceRows } from '../support/stories/ocp-variation.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
 
 /** Builds clusters `c0`, `c1` and so on. OBProxy `odp` runs on a host of `c0`, and by default serves all of them. */
@@ -195,10 +195,9 @@ describe("the button for the OBProxy's other clusters", () => {
       expect(listRequestedNames(trial)).toHaveLength(20);
     }));
 
-  it('is not shown for a cluster in another request, or for one whose unreadable tenants might be metadata', () =>
-    runTrial({ inventory, ocp: { [TENANTS_OF_C3]: rejectCall } }, async ({ openForm, complete }) => {
-      // Of the OBProxy's other clusters, `c2` is now requested, and the tenants of `c3` are unreadable.
-      await complete(await openForm('c2'));
+  it('is not shown for clusters in another request', () =>
+    runTrial({ inventory }, async ({ openForm, complete }) => {
+      await complete(await openForm('c2 c3'));
       const form = await openForm('c0');
 
       expect(form.hasField(FIELDS.phrase)).toBe(true);

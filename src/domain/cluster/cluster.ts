@@ -56,8 +56,10 @@ export interface Host extends HostRef, InventoryHost {}
 export interface Cluster extends ClusterSummary {
   readonly zones: readonly string[];
   readonly hosts: readonly Host[];
-  /** The OBProxy clusters linked to the cluster; `undefined` if OCP did not report them. */
-  readonly proxyClusters?: readonly string[] | undefined;
+  /** The names of the OBProxies that are known to serve the cluster. */
+  readonly proxyClusters: readonly string[];
+  /** Set if others may serve it too, because OCP did not report all links. */
+  readonly hasUnknownProxyLinks?: true | undefined;
   readonly hasArbitration?: boolean | undefined;
   /** Set if OCP reveals that the cluster uses shared storage. */
   readonly usesSharedStorage?: true | undefined;

@@ -10,6 +10,9 @@ export type MetadataSuspicion =
   | { readonly kind: 'unknown' }
   | { readonly kind: 'none' };
 
+/** The suspicion about each of several clusters, by cluster key. */
+export type MetadataSuspicions = Readonly<Record<string, MetadataSuspicion['kind']>>;
+
 /**
  * Judges a cluster by its name and the names of its tenants.
  *

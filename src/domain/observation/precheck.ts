@@ -4,9 +4,9 @@ import { difference, partition, uniq, uniqBy } from 'es-toolkit';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey, isMovedOut, mayHaveKey } from '../cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
+import { listServingProxies, type ProxySpec } from '../cluster/proxy.ts';
 import { listSpecHosts } from '../cluster/spec-hosts.ts';
 import type { FailedCheck, Failure } from '../failure/failure.ts';
-import { listLinkedProxies } from '../preflight/cluster-plan.ts';
 import type { RequestSecrets } from '../request/secrets.ts';
 
 /** What an OCP needs to take a cluster over: the address of one of its servers, and the passwords. */
@@ -204,6 +204,7 @@ export function explainStaleRecord(
   entries: readonly ClusterSummary[],
   clusterSpec: ClusterSpec,
   failure: Failure,
+  recordedProxies?: readonly ProxySpec[],
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
 
@@ -217,10 +218,9 @@ export function explainStaleRecord(
   if (record === undefined) return failure;
 
   // OBProxies may still get the cluster's address from a Moved Out record. The cause names them, so that the message
-  // can warn against deleting the record. `listLinkedProxies` is `undefined` if the source did not report the OBProxies
-  // when the request was made.
+  // can warn against deleting the record.
   const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
-  const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
+  const proxies = isMovedOut(record) ? listServingProxies(recordedProxies, key).map(({ name }) => name) : [];
 
   // OCP's own words would only repeat the cause.
   const { detail: _detail, ...classification } = failure;

@@ -4,18 +4,19 @@ import { coversBackupScope } from '../backup/backup-scope.ts';
 import {
   type Cluster,
   formatHostName,
+  getClusterKey,
   isOffline,
   matchesClusterName,
   sortHosts,
 } from '../cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
+import { listServingProxies } from '../cluster/proxy.ts';
 import { listSpecHosts } from '../cluster/spec-hosts.ts';
 import type { ExcludedCluster, RequestSpec } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import { createBackupSpec } from './backup-forecast.ts';
 import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
-import { listProxiesMovingFirst } from './proxy-plan.ts';
 
 /**
  * Builds the spec for one cluster, which is what the approvers see and the most that Moveout then does.
@@ -65,7 +66,7 @@ export function createClusterSpec(
     warnings.push({ code: 'rollback-needs-credential', ocp: cluster.ocp });
   }
 
-  const { id, name, obClusterId, type, status, obVersion, proxyClusters } = cluster;
+  const { id, name, obClusterId, type, status, obVersion, hasUnknownProxyLinks } = cluster;
   return {
     id,
     name,
@@ -73,7 +74,7 @@ export function createClusterSpec(
     type,
     status,
     obVersion,
-    proxyClusters,
+    hasUnknownProxyLinks,
     hostsToDelete,
     retainedHosts,
     backups: createBackupSpec(facts, plan),
@@ -109,18 +110,6 @@ export function toExcludedClusters(
 }
 
 /**
- * Lists the OBProxy clusters linked to these clusters, ignoring standbys; `undefined` if OCP did not report
- * them.
- */
-export function listLinkedProxies(
-  clusters: readonly Pick<Cluster, 'type' | 'proxyClusters'>[],
-): string[] | undefined {
-  const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
-  if (primaries.some(({ proxyClusters }) => proxyClusters === undefined)) return undefined;
-  return primaries.flatMap(({ proxyClusters }) => proxyClusters ?? []);
-}
-
-/**
  * Whether the source should retain a cluster's address, for an OBProxy that may still ask for it.
  *
  * @param approved The cluster as it was approved. Only the OBProxies that it had then count.
@@ -130,11 +119,12 @@ export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, 
   if (!spec.keepClusterInfo || current.type === 'STANDBY') return false;
 
   // If the source did not report the cluster's links, it may have an OBProxy.
-  if (approved.proxyClusters === undefined) return true;
+  if (approved.hasUnknownProxyLinks) return true;
 
   // An OBProxy that moves first has left the source by now, so only the others need the address.
-  const departedProxies = listProxiesMovingFirst(spec.proxies).map(({ name }) => name);
-  return approved.proxyClusters.some((name) => !departedProxies.includes(name));
+  return listServingProxies(spec.proxies, getClusterKey(approved)).some(
+    ({ order }) => order === 'clusters-first',
+  );
 }
 
 /** Finds the cluster of a request that user input names; see {@link matchesClusterName}. */

@@ -7,38 +7,36 @@
  */
 
 import { uniq } from 'es-toolkit';
-import { getClusterKey, listManagedClusters } from '../cluster/cluster.ts';
-import { assessMetadataSuspicion, looksLikeMetadataCluster } from '../cluster/metadata.ts';
+import { getClusterKey, isMovedOut, listManagedClusters, mayHaveKey } from '../cluster/cluster.ts';
+import {
+  assessMetadataSuspicion,
+  looksLikeMetadataCluster,
+  type MetadataSuspicions,
+} from '../cluster/metadata.ts';
 import { listHostedProxies, type ProxySpec } from '../cluster/proxy.ts';
-import type { Failure } from '../failure/failure.ts';
 import type { ClusterFacts } from './preflight.ts';
 
 /**
  * Records each OBProxy that the source links to one of the requested clusters, or that runs on one of their hosts.
  *
  * @param target The target's name; `undefined` if the request only moves clusters out.
- * @param suspectedKeys The keys of suspected metadata clusters that the facts of the requested clusters may not reveal.
+ * @param suspicions What the tenants of the OBProxies' clusters suggest, as far as they were read.
  */
 export function planProxies(
   requested: readonly ClusterFacts[],
   target: string | undefined,
-  suspectedKeys: readonly string[] = [],
+  suspicions: MetadataSuspicions = {},
 ): ProxySpec[] {
   const proxyNames = uniq(requested.flatMap(listProxyNames));
   return proxyNames.map((name) => {
     const affected = requested.filter((facts) => listProxyNames(facts).includes(name));
-    return createProxySpec(name, affected, target, suspectedKeys);
+    return createProxySpec(name, affected, target, suspicions);
   });
 }
 
-/** Lists the OBProxies that a cluster has according to the OBProxy list, its own record, or its hosts' services. */
-function listProxyNames({ cluster, proxies = [] }: ClusterFacts): string[] {
-  const linked = proxies.filter(({ serves }) => serves.includes(getClusterKey(cluster)));
-  return [
-    ...linked.map(({ name }) => name),
-    ...(cluster.proxyClusters ?? []),
-    ...cluster.hosts.flatMap(listHostedProxies),
-  ];
+/** Lists the OBProxies that serve a cluster, or run on its hosts. */
+function listProxyNames({ cluster }: ClusterFacts): string[] {
+  return [...cluster.proxyClusters, ...cluster.hosts.flatMap(listHostedProxies)];
 }
 
 /**
@@ -50,28 +48,31 @@ function createProxySpec(
   name: string,
   affected: readonly ClusterFacts[],
   target: string | undefined,
-  suspectedKeys: readonly string[],
+  suspicions: MetadataSuspicions,
 ): ProxySpec {
   const clusters = affected.map(({ cluster }) => cluster);
 
   // Collect the clusters that it serves. Its entry in the source's OBProxy list also has those outside the request.
   // That list may be unreadable, so the requested clusters that name the OBProxy themselves are added.
   const entry = affected.flatMap(({ proxies = [] }) => proxies).find((proxy) => proxy.name === name);
-  const linkedClusters = clusters.filter(({ proxyClusters }) => proxyClusters?.includes(name));
+  const linkedClusters = clusters.filter(({ proxyClusters }) => proxyClusters.includes(name));
   const serves = uniq([...(entry?.serves ?? []), ...linkedClusters.map(getClusterKey)]);
 
   // If it serves a metadata cluster, the source may reach its own data through it; see `findMetadataBlocker`.
-  const metadataKeys = [...suspectedKeys, ...affected.flatMap(listMetadataClusters)];
-  const metadataClusters = serves.filter((key) => metadataKeys.includes(key));
+  const metadataKeys = affected.flatMap(listMetadataClusters);
+  const metadataClusters = serves.filter(
+    (key) => metadataKeys.includes(key) || suspicions[key] === 'suspected',
+  );
 
   // The clusters can leave first if the source can retain their addresses for the OBProxy, and if the target then gets
   // no host on which the OBProxy runs. Without a target, a shared host stays in the source, so it does not matter.
-  // Retaining an address is one of the move-out options, which OCPs before V4.3.5 lack.
+  // Retaining an address is one of the move-out options, which OCPs before V4.3.5 lack. A standby's is never retained.
   const sharedHosts = clusters
     .flatMap(({ hosts }) => hosts)
     .filter((host) => listHostedProxies(host).includes(name));
   const mustVacateHosts = target !== undefined && sharedHosts.length > 0;
-  const canRetainAddresses = affected.every(({ hasMoveOutOptions }) => hasMoveOutOptions);
+  const servesStandby = linkedClusters.some(({ type }) => type === 'STANDBY');
+  const canRetainAddresses = !servesStandby && affected.every(({ hasMoveOutOptions }) => hasMoveOutOptions);
   const order = canRetainAddresses && !mustVacateHosts ? 'clusters-first' : 'proxy-first';
 
   return {
@@ -80,10 +81,19 @@ function createProxySpec(
     servers: [...(entry?.servers ?? [])],
     serves,
     metadataClusters,
+    departedClusters: serves.filter((key) => affected.some((facts) => hasDeparted(key, facts))),
     requestedClusters: clusters.map(getClusterKey),
     sharedHostIds: uniq(sharedHosts.map(({ id }) => id)),
     order,
   };
+}
+
+/** Whether a cluster is listed only as moved out, or only in OCPs other than the source. */
+function hasDeparted(key: string, { cluster: { ocp: source }, listings }: ClusterFacts): boolean {
+  const entries = listings
+    .flatMap((listing) => (listing.kind === 'readable' ? listing.clusters : []))
+    .filter((entry) => mayHaveKey(entry, key));
+  return entries.length > 0 && entries.every((entry) => entry.ocp !== source || isMovedOut(entry));
 }
 
 /** Lists the keys of the source's suspected metadata clusters, as far as one cluster's facts show them. */
@@ -97,20 +107,6 @@ function listMetadataClusters({ cluster, tenantNames, listings }: ClusterFacts):
 /** Lists the OBProxies that must leave the source before their clusters do. */
 export function listProxiesMovingFirst(proxies: readonly ProxySpec[] = []): ProxySpec[] {
   return proxies.filter(({ order }) => order === 'proxy-first');
-}
-
-/**
- * Returns why Moveout must not ask for the move-out of one of these OBProxies: the source may reach its own data
- * through it. `undefined` if there is no such reason.
- */
-export function findMetadataBlocker(proxies: readonly ProxySpec[], source: string): Failure | undefined {
-  for (const { name, metadataClusters } of listProxiesMovingFirst(proxies)) {
-    const [cluster] = metadataClusters;
-    if (cluster !== undefined) {
-      return { cause: { code: 'proxy-serves-metadata', ocp: source, proxy: name, cluster } };
-    }
-  }
-  return undefined;
 }
 
 /**

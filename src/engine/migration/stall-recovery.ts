@@ -13,6 +13,7 @@ import { endStall, stall } from './delays.ts';
 import { observeHosts } from './host-deletion.ts';
 import { checkMoveOut } from './move-out.ts';
 import { runPreparationChecks } from './preparation.ts';
+import { checkProxyGroup } from './proxies.ts';
 import { CONTINUE, requeueAfter, type StepResult } from './step-result.ts';
 import { checkTakeover } from './takeover.ts';
 
@@ -35,6 +36,9 @@ export async function resumeAfterOutage(
   if (step.kind === 'takeover') await checkTakeover(attempt, step.intent);
   if (step.kind === 'move-out') {
     const check = await checkMoveOut(attempt, step.intent);
+    if (check.kind === 'proxy-wait' && check.proxies.length > 0) {
+      await checkProxyGroup(attempt, check.proxies);
+    }
 
     // The outage may have been Slack's. No read shows whether Slack works again, so the delivery itself is tried.
     const isDue = check.kind === 'passed' && attempt.migration.history.startedAt !== undefined;

@@ -6,7 +6,6 @@ import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
 import { listProxiedClusters } from '../../domain/follow-up/open-follow-ups.ts';
-import { listLinkedProxies } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import {
   listRecoveryPasswords,
@@ -44,9 +43,8 @@ async function fetchTakeoverRequirements(
   const proxiedKeys = [...proxied, ...requests.flatMap(listProxiedClusters)];
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
   const [proxiedPrimaries, unlinkedPrimaries] = partition(primaries, (cluster) => {
-    // If the source did not report the links, only `proxiedKeys` can show that the cluster is proxied.
-    const linkedProxies = listLinkedProxies([cluster]) ?? [];
-    return proxiedKeys.includes(getClusterKey(cluster)) || linkedProxies.length > 0;
+    const isLinked = 'proxyClusters' in cluster && cluster.proxyClusters.length > 0;
+    return isLinked || proxiedKeys.includes(getClusterKey(cluster));
   });
 
   // The approvers are warned if the target looks like a new installation, which may have no alert channels yet. It does
@@ -105,7 +103,9 @@ export async function fetchRecoveryPrompts(
   client: OcpClient,
   clusterSpecs: readonly ClusterSpec[],
 ): Promise<TakeoverPrompts> {
-  const requirements = await fetchTakeoverRequirements(engine, client, clusterSpecs, spec.proxied ?? []);
+  const servedKeys = (spec.proxies ?? []).flatMap(({ serves }) => serves);
+  const proxiedKeys = [...(spec.proxied ?? []), ...servedKeys];
+  const requirements = await fetchTakeoverRequirements(engine, client, clusterSpecs, proxiedKeys);
   const { clusters, proxied } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
 

@@ -95,10 +95,10 @@ async function fetchCluster(
   const missingField = hasStableStatus(entry) ? findMissingField(entry) : undefined;
   if (missingField !== undefined) throw new UnexpectedResponseError(ocpName, CLUSTERS_PATH, [missingField]);
 
-  const [servers, hosts, proxyClusters] = await Promise.all([
+  const [servers, hosts, proxyLinks] = await Promise.all([
     fetchServers(api, id),
     lists.hosts(),
-    fetchLinkedProxyNames(lists, entry),
+    fetchProxyLinks(lists, entry),
   ]);
   // The cluster has disappeared since the list was read.
   if (servers === undefined) return undefined;
@@ -121,7 +121,7 @@ async function fetchCluster(
   if (cluster.hosts.some(({ address }) => address === UNREPORTED_ADDRESS)) {
     throw new UnexpectedResponseError(ocpName, HOSTS_PATH, ['innerIpAddress']);
   }
-  return { ...cluster, proxyClusters };
+  return { ...cluster, ...proxyLinks };
 }
 
 /**
@@ -158,21 +158,20 @@ async function fetchProxies(api: OcpHttpClient): Promise<ListedProxy[]> {
   });
 }
 
-/**
- * Fetches the names of the OBProxy clusters that serve a cluster.
- *
- * @returns undefined if OCP does not report them. The form and the card then warn as if there were some.
- */
-async function fetchLinkedProxyNames(
+/** Fetches the OBProxies that serve a cluster. OCP may report a link with the cluster, the OBProxy, or both. */
+async function fetchProxyLinks(
   lists: OcpListFetchers,
   cluster: ApiCluster,
-): Promise<readonly string[] | undefined> {
-  // Only the OBProxy list is documented, so an empty field here proves nothing.
-  if (cluster.obproxyClusters?.length) return cluster.obproxyClusters.map(({ name }) => name);
-
+): Promise<Pick<Cluster, 'proxyClusters' | 'hasUnknownProxyLinks'>> {
   const proxies = await lists.proxies().catch(ignoreOperationalError);
-  if (proxies === undefined || proxies.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
-  return proxies.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);
+  const fromList = (proxies ?? []).filter(({ serves }) => serves.includes(getClusterKey(cluster)));
+  const fromRecord = cluster.obproxyClusters ?? [];
+  const proxyClusters = uniq([...fromList, ...fromRecord].map(({ name }) => name));
+
+  // The record's field is not documented, so it is taken to be complete only if it names an OBProxy.
+  const isListComplete = proxies?.every(({ areLinksUnknown }) => !areLinksUnknown);
+  if (isListComplete || fromRecord.length > 0) return { proxyClusters };
+  return { proxyClusters, hasUnknownProxyLinks: true };
 }
 
 /**
@@ -260,6 +259,7 @@ export function toCluster(
     ...toClusterSummary(ocpName, entry, lists.clusters),
     zones: zones.map(({ name }) => name),
     hosts,
+    proxyClusters: [],
     hasArbitration: arbitrationServiceInfo !== undefined,
   };
   return usesSharedStorage(entry.startupParameters) ? { ...cluster, usesSharedStorage: true } : cluster;

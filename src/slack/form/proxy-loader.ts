@@ -12,7 +12,7 @@ import type { ProxyNeighbors } from './model.ts';
  * For example, `payments` is selected, and its OBProxy must move out first and also serves `orders`. Then `orders` is
  * eligible if "Select all" would propose it.
  *
- * @throws {OcpError} If there are such clusters, and the source cannot be read.
+ * @throws {OcpError} If an OBProxy may move first, and the source cannot be read.
  */
 export async function loadProxyNeighbors(
   { engine }: ListenerContext,
@@ -22,16 +22,14 @@ export async function loadProxyNeighbors(
   // The user can still change the target. Having one can only make more OBProxies move first.
   const anyTarget = engine.ocps.find(({ name }) => name !== source)?.name;
   const proxies = listProxiesMovingFirst(planProxies(selected, anyTarget));
-  const suspectedKeys = proxies.flatMap(({ metadataClusters }) => metadataClusters);
+  const servedKeys = proxies.flatMap(({ serves }) => serves);
+  if (servedKeys.length === 0) return { eligible: [], suspicions: {} };
+  const suspicions = await engine.fetchMetadataSuspicions(source, servedKeys);
 
   const selectedKeys = selected.map(({ cluster }) => getClusterKey(cluster));
-  const otherKeys = proxies.flatMap(({ serves }) => serves).filter((key) => !selectedKeys.includes(key));
-  if (otherKeys.length === 0) return { eligible: [], suspectedKeys };
+  const otherKeys = servedKeys.filter((key) => !selectedKeys.includes(key));
+  if (otherKeys.length === 0) return { eligible: [], suspicions };
 
-  // "Select all" proposes the clusters in `batch`, and gives a reason for each one that it omits.
-  const { batch, omitted } = await engine.fetchPreselection(source, otherKeys);
-  for (const { migration, reason } of omitted) {
-    if (reason === 'suspected-metadata') suspectedKeys.push(...migration.map(getClusterKey));
-  }
-  return { eligible: batch.map((migration) => migration.map(getClusterKey)), suspectedKeys };
+  const { batch } = await engine.fetchPreselection(source, otherKeys);
+  return { eligible: batch.map((migration) => migration.map(getClusterKey)), suspicions };
 }

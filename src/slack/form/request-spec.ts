@@ -2,7 +2,7 @@
 
 import type { Host } from '../../domain/cluster/cluster.ts';
 import type { RequestSpec, StartPolicy } from '../../domain/events/events.ts';
-import { createClusterSpec, listLinkedProxies } from '../../domain/preflight/cluster-plan.ts';
+import { createClusterSpec } from '../../domain/preflight/cluster-plan.ts';
 import { foldRequest } from '../../domain/request/request-fold.ts';
 import type { TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import { deriveRequestStatus } from '../../domain/status/request-status.ts';
@@ -72,7 +72,9 @@ function toSpecFlags(form: FormModel): SpecFlags {
 function shouldRetainAddresses(form: FormModel): boolean {
   if (listFormProxies(form).some(({ order }) => order === 'clusters-first')) return true;
 
-  const areLinksUnknown = listLinkedProxies(listFormClusters(form)) === undefined;
+  const areLinksUnknown = listFormClusters(form).some(
+    ({ type, hasUnknownProxyLinks }) => type !== 'STANDBY' && hasUnknownProxyLinks,
+  );
   return areLinksUnknown && form.migrations.flat().every(({ hasMoveOutOptions }) => hasMoveOutOptions);
 }
 

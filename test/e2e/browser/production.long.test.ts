@@ -80,7 +80,7 @@ async function clickTakeProxyOver(page: Page, proxy: string): Promise<void> {
 }
 
 /** Closes an OBProxy's follow-up. The dialog asks which one only if several are open. */
-async function confirmProxy(
+async function confirmProxyInDialog(
   page: Page,
   app: AppHarness,
   card: MessageSnapshot,
@@ -141,7 +141,7 @@ describe('a production migration', () => {
     for (const [index, proxy] of proxies.entries()) {
       await clickMoveProxyOut(page, proxy);
       await clickTakeProxyOver(page, proxy);
-      await confirmProxy(page, app, card, proxy);
+      await confirmProxyInDialog(page, app, card, proxy);
       await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual(proxies.slice(index + 1));
     }
     expect(await app.controls.listRejectedCalls()).toEqual([]);
@@ -188,7 +188,7 @@ describe('a production migration', () => {
     expect(await listProxiesWithFollowUps(app, card)).toEqual(['obproxy_1']);
 
     await clickTakeProxyOver(page, 'obproxy_1');
-    await confirmProxy(page, app, card, 'obproxy_1');
+    await confirmProxyInDialog(page, app, card, 'obproxy_1');
     await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual([]);
     expect(await app.controls.listRejectedCalls()).toEqual([]);
 

@@ -1,5 +1,6 @@
 /** Example clusters as OCP reports them: `orders` with three hosts, `payments` with one, and its standby `replica`. */
 import type { Cluster, Host, Service } from '../../../src/domain/cluster/cluster.ts';
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { ClusterFacts } from '../../../src/domain/preflight/preflight.ts';
 import { buildClusterSpec, PAYMENTS } from './requests.ts';
@@ -41,7 +42,10 @@ export function buildClusterFacts(
   clusterOverrides: Partial<Cluster> = {},
   factOverrides: Partial<ClusterFacts> = {},
 ): ClusterFacts {
-  const cluster = { ...ORDERS_CLUSTER, ...clusterOverrides };
+  // As in the OCP client, the cluster's links follow from the OBProxy list.
+  const key = getClusterKey({ ...ORDERS_CLUSTER, ...clusterOverrides });
+  const linked = (factOverrides.proxies ?? []).filter(({ serves }) => serves.includes(key));
+  const cluster = { ...ORDERS_CLUSTER, proxyClusters: linked.map(({ name }) => name), ...clusterOverrides };
   const listings: ClusterFacts['listings'] = [{ kind: 'readable', ocp: 'hz', clusters: [cluster] }];
   return { cluster, listings, hasMoveOutOptions: true, tenantNames: [], unreadBackups: [], ...factOverrides };
 }

@@ -28,7 +28,6 @@ export function buildThreeHostCluster(name: string, id: number, type = 'PRIMARY'
     obClusterId: 1000 + id,
     type,
     obVersion: '4.2.5.3',
-    proxyClusters: [],
     hostsToDelete,
   });
 }

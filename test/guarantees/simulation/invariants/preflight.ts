@@ -26,10 +26,10 @@ export function startsOnlyWithoutBlocker(write: Entry<'write'>, subject: Subject
     write.call === 'moveOut' && clusters.every((key) => listTasks(write.before, key).length === 0);
   if (!isFirst) return true;
   const checkedAt = now() - getRaceWindowMs(world);
-  const blockers: readonly string[] =
-    spec.target === undefined
-      ? ['busy', 'hosts-offline']
-      : BLOCKERS.filter((name) => name !== 'proxy-linked' || !spec.proxied);
+  const blockers: readonly string[] = BLOCKERS.filter((name) => {
+    if (name === 'host-added') return spec.target !== undefined;
+    return name !== 'proxy-linked' || !spec.proxied;
+  });
   const [fault] = world.faults.list('ocp', checkedAt).filter(({ ocp }) => ocp === 'hz');
   if (fault !== undefined && blockers.includes(fault.mode) && fault.from < checkedAt && fault.until > now()) {
     return false;

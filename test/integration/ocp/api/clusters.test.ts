@@ -306,7 +306,7 @@ describe("a cluster's OBProxies", () => {
     expect(await fetchShop(routes)).toMatchObject({ proxyClusters: ['edge'] });
   });
 
-  it('are otherwise those that link to its name and ID, even if the ID is a string', async () => {
+  it('are also those that link to its name and ID, even if the ID is a string', async () => {
     const edge = {
       name: 'edge',
       obLinks: [...unrelatedProxy.obLinks, { clusterName: 'shop', obClusterId: '1001' }],
@@ -320,14 +320,29 @@ describe("a cluster's OBProxies", () => {
     expect(shop).toMatchObject({ proxyClusters: ['edge'] });
   });
 
+  it('include those of both its record and the list, even if another OBProxy omits its links', async () => {
+    const shop = await fetchShop({
+      ...listShopWith({ obproxyClusters: [{ name: 'edge' }] }),
+      [PROXIES]: [
+        { name: 'silent' },
+        { name: 'core', obLinks: [{ clusterName: 'shop', obClusterId: 1001 }] },
+      ],
+    });
+
+    expect(shop).toMatchObject({ proxyClusters: ['core', 'edge'] });
+  });
+
   it('are unknown if any OBProxy omits its links', async () => {
     const shop = await fetchShop({ [PROXIES]: [unrelatedProxy, { id: '' }, { id: '' }] });
 
-    expect(shop).toMatchObject({ proxyClusters: undefined });
+    expect(shop).toMatchObject({ proxyClusters: [], hasUnknownProxyLinks: true });
   });
 
   it('are unknown if the OBProxy list fails', async () => {
-    expect(await fetchShop({ [PROXIES]: dropConnection })).toMatchObject({ proxyClusters: undefined });
+    expect(await fetchShop({ [PROXIES]: dropConnection })).toMatchObject({
+      proxyClusters: [],
+      hasUnknownProxyLinks: true,
+    });
   });
 });
 

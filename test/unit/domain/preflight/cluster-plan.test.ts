@@ -14,15 +14,16 @@ import {
   getSecondCopyScope,
 } from '../../../../src/domain/backup/backup-scope.ts';
 import { UNREPORTED_SERVICES } from '../../../../src/domain/cluster/cluster.ts';
+import type { RequestSpec } from '../../../../src/domain/events/events.ts';
 import {
   findClusterByName,
   isUnreadBackupApproved,
   listAddedHosts,
-  listLinkedProxies,
   shouldKeepClusterInfo,
 } from '../../../../src/domain/preflight/cluster-plan.ts';
 import { buildSpecWithTraits, type ClusterTrait } from '../../../support/domain/cluster-traits.ts';
 import { buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { PROXY } from '../../../support/domain/proxies.ts';
 import { buildClusterSpec, EXAMPLE_SPEC } from '../../../support/domain/requests.ts';
 
 const OFFLINE_HOST_2 = buildExampleHost(2, [], 'OFFLINE');
@@ -221,48 +222,30 @@ describe('going on without the backup strategies that are unreadable at the move
   });
 });
 
-describe('the OBProxies that are linked to some clusters', () => {
-  it('are those of the primaries, whatever OCP reports or omits for a standby', () => {
-    const proxies = listLinkedProxies([
-      { type: 'STANDBY', proxyClusters: undefined },
-      { type: 'STANDBY', proxyClusters: ['other'] },
-      { type: 'PRIMARY', proxyClusters: [] },
-      { type: 'PRIMARY', proxyClusters: ['odp'] },
-    ]);
-
-    expect(proxies).toEqual(['odp']);
-  });
-
-  it('are unknown if OCP did not report those of one primary', () => {
-    const proxies = listLinkedProxies([
-      { type: 'PRIMARY', proxyClusters: ['odp'] },
-      { type: 'PRIMARY', proxyClusters: undefined },
-    ]);
-
-    expect(proxies).toBeUndefined();
-  });
-});
-
 describe("the cluster's address, which the source can keep for OBProxies that still ask for it", () => {
-  const keepingRequest = { ...EXAMPLE_SPEC, keepClusterInfo: true } as const;
+  const keepingRequest: RequestSpec = {
+    ...EXAMPLE_SPEC,
+    keepClusterInfo: true,
+    proxies: [{ ...PROXY, order: 'clusters-first' }],
+  };
 
   // It may have had an OBProxy then. Only the approved links count, not the current ones.
   it('is kept if the links were unreported at the approval, even if the source reports none now', () => {
-    const approved = buildClusterSpec({ proxyClusters: undefined });
+    const approved = buildClusterSpec({ name: 'orders', hasUnknownProxyLinks: true });
     const current = { ...ORDERS_CLUSTER, proxyClusters: [] };
 
     expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(true);
   });
 
   it('is not kept if the cluster had no OBProxy at the approval, even if it has one now', () => {
-    const approved = buildClusterSpec({ proxyClusters: [] });
+    const approved = buildClusterSpec({ name: 'orders' });
     const current = { ...ORDERS_CLUSTER, proxyClusters: ['odp'] };
 
     expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(false);
   });
 
   it('is kept for a primary that had an OBProxy at the approval', () => {
-    const approved = buildClusterSpec({ proxyClusters: ['odp'] });
+    const approved = buildClusterSpec();
     const current = { ...ORDERS_CLUSTER, type: 'PRIMARY' };
 
     expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(true);
@@ -270,15 +253,15 @@ describe("the cluster's address, which the source can keep for OBProxies that st
 
   // The source never retains a standby's address.
   it('is not kept for a cluster that has become a standby since the approval', () => {
-    const approved = buildClusterSpec({ type: 'PRIMARY', proxyClusters: ['odp'] });
+    const approved = buildClusterSpec({ type: 'PRIMARY' });
     const current = { ...ORDERS_CLUSTER, type: 'STANDBY' };
 
     expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(false);
   });
 
   it('is not kept unless the request asks for that', () => {
-    const request = { ...EXAMPLE_SPEC, keepClusterInfo: undefined };
-    const approved = buildClusterSpec({ proxyClusters: ['odp'] });
+    const request = { ...keepingRequest, keepClusterInfo: undefined };
+    const approved = buildClusterSpec();
     const current = { ...ORDERS_CLUSTER, proxyClusters: ['odp'] };
 
     expect(shouldKeepClusterInfo(request, approved, current)).toBe(false);

@@ -9,7 +9,6 @@ import { describe, expect, it } from 'vitest';
 import type { ListedProxy, ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
 import {
   assumeProxiesGone,
-  findMetadataBlocker,
   findProxyGroup,
   planProxies,
 } from '../../../../src/domain/preflight/proxy-plan.ts';
@@ -41,6 +40,7 @@ describe('the OBProxies that a request records', () => {
         servers: PROXY.servers,
         serves: [ORDERS, PAYMENTS],
         metadataClusters: [],
+        departedClusters: [],
         requestedClusters: [ORDERS],
         sharedHostIds: [],
         order: 'clusters-first',
@@ -102,30 +102,22 @@ describe('the OBProxies that a request records', () => {
     },
   );
 
+  it('moves an OBProxy first if it serves a standby, but not if it only runs on its host', () => {
+    const proxies = [{ name: 'reader', serves: [ORDERS] }];
+    const facts = buildClusterFacts({ type: 'STANDBY', hosts: [HOST_WITH_PROXY] }, { proxies });
+
+    expect(planProxies([facts], undefined)).toMatchObject([
+      { name: 'reader', order: 'proxy-first' },
+      { name: 'odp', order: 'clusters-first' },
+    ]);
+  });
+
   it('notes that an OBProxy also serves ocp_meta, whose name suggests a metadata cluster', () => {
     const clusters = [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 }];
     const proxies = [{ ...LISTED_PROXY, serves: [ORDERS, 'ocp_meta:1'] }];
     const facts = buildClusterFacts({}, { proxies, listings: [{ kind: 'readable', ocp: 'hz', clusters }] });
 
     expect(planProxies([facts], 'sh')).toMatchObject([{ metadataClusters: ['ocp_meta:1'] }]);
-  });
-});
-
-describe('an OBProxy that serves a metadata cluster', () => {
-  const proxy = { ...PROXY, metadataClusters: ['ocp_meta:1'] };
-
-  it('is a blocker if it would move first, because the source may reach its own data through it', () => {
-    const blocker = findMetadataBlocker([{ ...proxy, order: 'proxy-first' }], 'hz');
-
-    expect(blocker).toEqual({
-      cause: { code: 'proxy-serves-metadata', ocp: 'hz', proxy: 'odp', cluster: 'ocp_meta:1' },
-    });
-  });
-
-  it('is no blocker if it moves after its clusters, even if another OBProxy moves first', () => {
-    const other: ProxySpec = { ...PROXY, name: 'other', metadataClusters: [], order: 'proxy-first' };
-
-    expect(findMetadataBlocker([other, { ...proxy, order: 'clusters-first' }], 'hz')).toBeUndefined();
   });
 });
 

@@ -125,7 +125,8 @@ describe("the source's record of a cluster's address", () => {
       keepClusterInfo: undefined,
     },
   ])('$title', ({ hasMoveOutOptions, proxyClusters, keepClusterInfo }) => {
-    const facts = buildClusterFacts({ proxyClusters }, { hasMoveOutOptions });
+    const links = proxyClusters === undefined ? ({ hasUnknownProxyLinks: true } as const) : { proxyClusters };
+    const facts = buildClusterFacts(links, { hasMoveOutOptions });
 
     expect(toRequestSpec(buildForm([[facts]], 'sh')).keepClusterInfo).toBe(keepClusterInfo);
   });
