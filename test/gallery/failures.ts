@@ -46,7 +46,7 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'already-requested': { requestId: 'MO-3QF0T1' },
   'name-reserved': { ocp: 'sh', requestId: 'MO-3QF0T1' },
   'precheck-failed': { ocp: 'sh', isStopped: true, hasIdcMismatch: true },
-  'stale-record': { ...inSource, status: 'moved-out', proxies: ['odp-pay'] },
+  'stale-record': { ...inSource, status: 'moved-out' },
   'ssh-credential-missing': { ocp: 'sh', hosts },
   'host-type-missing': { ocp: 'sh', hosts },
   'ssh-ports-differ': { ocp: 'sh', hosts },

@@ -4,7 +4,6 @@ import { difference, partition, uniq, uniqBy } from 'es-toolkit';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey, isMovedOut, mayHaveKey } from '../cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
-import { listServingProxies, type ProxySpec } from '../cluster/proxy.ts';
 import { listSpecHosts } from '../cluster/spec-hosts.ts';
 import type { FailedCheck, Failure } from '../failure/failure.ts';
 import type { RequestSecrets } from '../request/secrets.ts';
@@ -204,7 +203,6 @@ export function explainStaleRecord(
   entries: readonly ClusterSummary[],
   clusterSpec: ClusterSpec,
   failure: Failure,
-  recordedProxies?: readonly ProxySpec[],
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
 
@@ -217,16 +215,13 @@ export function explainStaleRecord(
   );
   if (record === undefined) return failure;
 
-  // OBProxies may still get the cluster's address from a Moved Out record. The cause names them, so that the message
-  // can warn against deleting the record.
   const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
-  const proxies = isMovedOut(record) ? listServingProxies(recordedProxies, key).map(({ name }) => name) : [];
 
   // OCP's own words would only repeat the cause.
   const { detail: _detail, ...classification } = failure;
   return {
     ...classification,
     ocp: record.ocp,
-    cause: { code: 'stale-record', ocp: record.ocp, cluster: key, status, proxies },
+    cause: { code: 'stale-record', ocp: record.ocp, cluster: key, status },
   };
 }

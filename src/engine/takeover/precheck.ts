@@ -2,7 +2,6 @@
 import pTimeout from 'p-timeout';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import type { ProxySpec } from '../../domain/cluster/proxy.ts';
 import type { Failure } from '../../domain/failure/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/failure/failure.ts';
 import type {
@@ -32,13 +31,6 @@ import {
 
 const GIVE_UP_POLL_MS = 1_000;
 
-interface PrecheckOptions {
-  /** Asked every second while OCP has not responded. */
-  readonly shouldGiveUp?: () => Promise<boolean>;
-  /** The request's OBProxies, which may depend on a record that OCP objects to. */
-  readonly proxies?: readonly ProxySpec[] | undefined;
-}
-
 /**
  * Asks an OCP whether it could take a cluster over.
  *
@@ -47,6 +39,7 @@ interface PrecheckOptions {
  *
  * @param stage Decides which objections are ignored because a later step resolves them. Before the move-out, for
  * example, it is fine that the source still manages the cluster.
+ * @param shouldGiveUp Asked every second while OCP has not responded.
  * @returns The parameters for the takeover, or why it is not possible.
  * @throws {OcpError} If the call was not sent, or if it got no response and no other host gave a probable
  * cause.
@@ -56,7 +49,7 @@ export async function runPrecheck(
   clusterSpec: ClusterSpec,
   secrets: RequestSecrets,
   stage: PrecheckStage,
-  { shouldGiveUp = async () => false, proxies }: PrecheckOptions = {},
+  shouldGiveUp = async () => false,
 ): Promise<PrecheckOutcome> {
   const key = getClusterKey(clusterSpec);
 
@@ -105,7 +98,7 @@ export async function runPrecheck(
     }
 
     // A failure is conclusive if every other host would give the same result.
-    if (isConclusive(hostFailure, result)) return explainRejection(client, clusterSpec, hostFailure, proxies);
+    if (isConclusive(hostFailure, result)) return explainRejection(client, clusterSpec, hostFailure);
 
     // Otherwise, the next host is tried. For example, a password may only seem wrong because this host is unreachable.
     // If the failure has a `kind`, such as `wrong-password`, that guess is kept as a probable cause.
@@ -117,7 +110,7 @@ export async function runPrecheck(
   // password. Moveout limits how often a user may enter a wrong password, so it must notice each time.
   const failure = firstProbableCause ?? lastFailure;
   if (failure instanceof OcpError) throw failure;
-  return explainRejection(client, clusterSpec, failure, proxies);
+  return explainRejection(client, clusterSpec, failure);
 }
 
 /** Waits for a result, and asks every second whether to give up. Returns `undefined` if it has given up. */
@@ -162,13 +155,9 @@ async function explainRejection(
   client: OcpClient,
   clusterSpec: ClusterSpec,
   failure: Failure,
-  proxies: PrecheckOptions['proxies'],
 ): Promise<FailedCheck> {
   if (failure.kind === 'record-exists') {
-    return {
-      kind: 'failed',
-      failure: explainStaleRecord(await client.listClusters(), clusterSpec, failure, proxies),
-    };
+    return { kind: 'failed', failure: explainStaleRecord(await client.listClusters(), clusterSpec, failure) };
   }
   return { kind: 'failed', failure: { ...failure, ocp: client.name } };
 }
@@ -209,10 +198,13 @@ export async function precheckWithStoredSecrets(
   const stored = await loadRequestSecrets(engine.secretStore, request.id);
 
   const precheckWith = async (secrets: RequestSecrets) => {
-    const result = await runPrecheck(client, clusterSpec, secrets, stage, {
-      shouldGiveUp: createGiveUpCheck(engine, request, key),
-      proxies: spec.proxies,
-    });
+    const result = await runPrecheck(
+      client,
+      clusterSpec,
+      secrets,
+      stage,
+      createGiveUpCheck(engine, request, key),
+    );
     const sent = { cluster: key, ocp: client.name, secrets };
     if (result.kind === 'failed') {
       await deleteRejectedSecret(engine.secretStore, request.id, sent, result.failure);

@@ -279,7 +279,7 @@ function describeOldRecord(
   if (alternativeButton && !isReturning) return [description, [`Click ${alternativeButton}.`], warning];
 
   const cleanup = isSafeToDelete
-    ? `Delete that old record in ${ocpLink}.`
+    ? `If no OBProxy needs that old record, delete it in ${ocpLink}. Otherwise, ask OceanBase support.`
     : `Ask OceanBase support how to clear the old record in ${ocpLink}.`;
   return [description, [cleanup, retry, alternative], warning];
 }

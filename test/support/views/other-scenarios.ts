@@ -412,7 +412,6 @@ export const OTHER_SCENARIOS = {
         ocp: 'sh',
         cluster: 'payments:1001',
         status: 'taking-over',
-        proxies: [],
       },
     }),
   'preflight-failed-after-console-move': (builder) =>

@@ -153,7 +153,7 @@ function renderFinalChecks({ ocp, isArbitrationUnknown }: DecommissionReport): K
   const lines = compact([
     '*First check what Moveout cannot see*',
     isArbitrationUnknown && `• Move any service that OCP ${ocp} lists under Arbitration Service.`,
-    '• Take over any OBProxy that moved out before its clusters were requested. In its new OCP, open or create an OBProxy cluster and click Take over OBProxy.',
+    `• Make sure that no OBProxy still gets its clusters' addresses from OCP ${ocp}.`,
     `• Update any script or data pipeline that calls OCP ${ocp}.`,
     `• Make sure that no encrypted tenant reaches its key service through OCP ${ocp}.`,
     `Then stop OCP ${ocp} for at least a day before you uninstall it.`,

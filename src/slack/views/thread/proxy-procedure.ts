@@ -1,8 +1,8 @@
 /**
  * The one message with the steps for moving an OBProxy. The runbook has the same steps.
  *
- * They follow OCP's pages "Take over an OBProxy" and "Move out an OBProxy cluster":
- * https://github.com/oceanbase/ocp-doc/blob/d1568df1fa8395ce1c80674329b976df6e34df62/en-US/1850.ocp-om-best-practices/1230.moveout-the-obproxy-cluster.md
+ * They follow OCP's pages "Take over an OBProxy" and "Migrate an OBProxy cluster":
+ * https://github.com/oceanbase/ocp-doc/blob/d1568df1fa8395ce1c80674329b976df6e34df62/en-US/800.obproxy-functions/300.manage-a-obproxy-cluster/450.migrate-an-obproxy-cluster.md
  */
 
 import type { ProxySpec } from '../../../domain/cluster/proxy.ts';
@@ -33,10 +33,10 @@ export function formatProxyProcedure(view: RequestView): Reply {
   );
   const steps = formatSteps([
     `*Check its links.* In ${formatOcpLink(source, view)}, open OBProxy, and note its clusters, servers, startup mode and parameters. Do not move it while OCP ${source} reaches its own data through it. Do not unlink an application's cluster, which cuts that application off.`,
-    `*Prepare its new place.* In ${formatOcpLink(status.target, view)}, create an OBProxy cluster with the same startup mode, and copy the parameters to it. For OceanBase 4.x, add a V4 OBProxy to it too.`,
+    `*Prepare its new place.* In ${formatOcpLink(status.target, view)}, create an OBProxy cluster with the same startup mode, and copy the parameters to it. For OceanBase 4.x, also give it a V4 OBProxy on a spare host.`,
     '*Check its servers.* Each must be running, installed from the RPM, and the only OBProxy on its host. Connect to each cluster through each server once.',
-    `*Move it out.* In OCP ${source}, click More > Migrate OBProxy Cluster, and export any load balancer settings. Select no host that also runs something else. *Do not restart it before its takeover*, or applications lose the database. Avoid server changes and switchovers in its clusters too.`,
-    `*Take it over* once ${target} lists all clusters of its applications. There, add its hosts, link those clusters to the new OBProxy cluster, and click Take over OBProxy. *This interrupts connections.*`,
+    `*Move it out.* In OCP ${source}, click More > Migrate OBProxy Cluster, and export any load balancer settings. Select the hosts that run nothing else, and no others. *Do not restart it before its takeover*, or applications lose the database. Avoid server changes and switchovers in its clusters too.`,
+    `*Take it over* once ${target} lists all clusters of its applications. There, add its hosts, link those clusters to the new OBProxy cluster, and click Take over OBProxy. Enter all of its servers, and import any load balancer settings. *This interrupts connections.*`,
     `*Test it* with an application's own connection string, and then click ${formatButtonReference('close-follow-ups', status)} on the card. Moveout does not verify the takeover.`,
   ]);
 

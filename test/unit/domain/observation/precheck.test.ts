@@ -19,7 +19,6 @@ import {
   selectPrecheckHosts,
 } from '../../../../src/domain/observation/precheck.ts';
 import { buildExampleHost, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
-import { PROXY } from '../../../support/domain/proxies.ts';
 import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
 
 const PRIMARY_SPEC = buildClusterSpec({ type: 'PRIMARY' });
@@ -286,29 +285,28 @@ describe('the passwords that a takeover needs', () => {
 describe('the objection of OCP hz that it already has a record of the cluster', () => {
   const recordExists: Failure = { kind: 'record-exists', detail: 'It exists.' };
   const clusterSpec = buildClusterSpec();
-  const proxies = [PROXY, { ...PROXY, name: 'other', serves: ['orders:1002'] }];
   const staleRecord = { code: 'stale-record', ocp: 'hz', cluster: PAYMENTS };
 
-  it("is explained, in place of OCP's words, by a Moved Out record and the OBProxies that may still use it", () => {
+  it("is explained, in place of OCP's words, by a Moved Out record", () => {
     const entries = [{ ...PAYMENTS_CLUSTER, status: 'MOVED_OUT' }];
 
-    expect(explainStaleRecord(entries, clusterSpec, recordExists, proxies)).toEqual({
+    expect(explainStaleRecord(entries, clusterSpec, recordExists)).toEqual({
       kind: 'record-exists',
       ocp: 'hz',
-      cause: { ...staleRecord, status: 'moved-out', proxies: ['odp'] },
+      cause: { ...staleRecord, status: 'moved-out' },
     });
   });
 
   it.each([
     ['with its ID', 1001],
     ['without an ID', UNREPORTED_CLUSTER_ID],
-  ])('is explained by the record of an unfinished takeover %s, which no OBProxy uses', (_, obClusterId) => {
+  ])('is explained by the record of an unfinished takeover %s', (_, obClusterId) => {
     const entries = [{ ...PAYMENTS_CLUSTER, obClusterId, status: 'TAKINGOVER' }];
 
-    expect(explainStaleRecord(entries, clusterSpec, recordExists, proxies)).toEqual({
+    expect(explainStaleRecord(entries, clusterSpec, recordExists)).toEqual({
       kind: 'record-exists',
       ocp: 'hz',
-      cause: { ...staleRecord, status: 'taking-over', proxies: [] },
+      cause: { ...staleRecord, status: 'taking-over' },
     });
   });
 

@@ -92,7 +92,7 @@ describe('the advice about hosts that stay in the source', () => {
 describe('the advice about a stale record in the target', () => {
   const staleRecord: Failure = {
     kind: 'record-exists',
-    cause: { code: 'stale-record', ocp: 'sh', cluster: PAYMENTS, status: 'taking-over', proxies: [] },
+    cause: { code: 'stale-record', ocp: 'sh', cluster: PAYMENTS, status: 'taking-over' },
   };
 
   it('is the only advice after a rollback that has left one, because the hosts are back with their cluster', () => {

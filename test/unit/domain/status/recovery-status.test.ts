@@ -92,7 +92,7 @@ describe('rolling back', () => {
     const builder = buildRequest().approve().moveOut();
     builder.rejectOperation({
       kind: 'record-exists',
-      cause: { code: 'stale-record', ocp: 'sh', cluster: PAYMENTS, status: 'taking-over', proxies: [] },
+      cause: { code: 'stale-record', ocp: 'sh', cluster: PAYMENTS, status: 'taking-over' },
     });
     builder.observe({ inconclusiveOcps: ['sh'] });
 
