@@ -73,7 +73,19 @@ function renderUndeletableHosts(form: FormModel): KnownBlock[] {
   if (entriesByAddress.size === 0) return [];
 
   const text = `Staying in OCP ${form.source.name}: ${joinItems([...entriesByAddress.values()])}`;
-  return buildSections([text], { maxBlocks: 3 });
+  const warning = formatDamageWarning(form, selectPlural(entriesByAddress.size, 'this host', 'these hosts'));
+  return buildSections([text, warning], { maxBlocks: 3 });
+}
+
+/** Gives OCP's warning about a host that stays in the source ("Migrate a cluster"). */
+function formatDamageWarning(form: FormModel, hosts: string): string {
+  const clusters = selectPlural(listFormClusters(form).length, 'the one that moves', 'those that move');
+  return `Do not deploy another cluster on ${hosts}, which could damage ${clusters} out.`;
+}
+
+/** Advises a user who may choose to retain a host. */
+function formatRetentionAdvice(form: FormModel): string {
+  return `Deleting all hosts is recommended. ${formatDamageWarning(form, 'a host that you keep')}`;
 }
 
 /** Names the hosts that are deleted only once an OBProxy has left them. */
@@ -147,7 +159,12 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
 
   // There are too many for checkboxes. Without a target, the user selects the exceptions: the hosts to keep.
   if (form.takeoverRequirements === undefined) {
-    const field = { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${sourceName}`, optional: true };
+    const field = {
+      id: HOSTS_BLOCK_ID,
+      label: `Hosts to keep in OCP ${sourceName}`,
+      hint: formatRetentionAdvice(form),
+      optional: true,
+    };
     const select = buildMultiSelect('retained-hosts', hosts.map(toHostOption), retainedAddresses);
     return [buildSection(countText), buildInput(field, select)];
   }
@@ -185,11 +202,14 @@ function renderHostCheckboxes(
 function formatCheckboxHint(form: FormModel, hosts: readonly Host[]): string {
   const { source, takeoverRequirements } = form;
   const effect = `This only removes them from OCP ${source.name}'s inventory. The servers keep running.`;
-  if (takeoverRequirements === undefined || hosts.every(isOffline)) return effect;
+  if (takeoverRequirements === undefined || hosts.every(isOffline)) {
+    return `${effect} ${formatRetentionAdvice(form)}`;
+  }
 
   const required = hosts.some(isOffline) ? 'All online hosts' : 'All hosts';
   const clusters = selectPlural(listFormClusters(form).length, 'cluster', 'clusters');
-  return `${required} must stay checked, so that OCP ${takeoverRequirements.ocp} can take the ${clusters} over. ${effect}`;
+  const hint = `${required} must stay checked, so that OCP ${takeoverRequirements.ocp} can take the ${clusters} over. ${effect}`;
+  return hosts.some(isOffline) ? `${hint} ${formatRetentionAdvice(form)}` : hint;
 }
 
 /** Builds a host's option, without repeating the address if the OCP uses it as the name. */
