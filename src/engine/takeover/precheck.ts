@@ -2,8 +2,13 @@
 import pTimeout from 'p-timeout';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
+import type { DatabaseAccount } from '../../domain/failure/database-account.ts';
 import type { Failure } from '../../domain/failure/failure.ts';
-import { type FailedCheck, isCredentialFailure } from '../../domain/failure/failure.ts';
+import {
+  type FailedCheck,
+  isCredentialFailure,
+  SECRET_FIELD_BY_FAILURE,
+} from '../../domain/failure/failure.ts';
 import type {
   PrecheckOutcome,
   PrecheckResult,
@@ -235,8 +240,14 @@ export async function precheckWithStoredSecrets(
     return { kind: 'failed', failure: { ...missingPassword.failure, ...providerFailure.failure } };
   }
 
-  // The second attempt uses the command's passwords.
-  const secondResult = await precheckWith(mergeSecrets(stored, provided.secrets));
+  // Repeating a login that has just failed could lock the account.
+  const updated = mergeSecrets(stored, provided.secrets);
+  const hasNewPassword = listSuspectedAccounts(firstResult.failure).some(
+    (account) => updated[account]?.[key] !== stored[account]?.[key],
+  );
+  if (!hasNewPassword) return firstResult;
+
+  const secondResult = await precheckWith(updated);
 
   // The command's passwords are stored if they have worked, unless that would overwrite secrets that cannot be
   // decrypted. Those load as empty although the store has an entry for the request. This happens, for example, after a
@@ -248,4 +259,11 @@ export async function precheckWithStoredSecrets(
   // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
   await updateClusterSecrets(engine, request.id, key, (current) => mergeSecrets(current, provided.secrets));
   return secondResult;
+}
+
+/** Lists the accounts whose password may have caused a failure. Only a definite failure rules the other one out. */
+function listSuspectedAccounts({ kind, certainty }: Failure): DatabaseAccount[] {
+  const accounts: DatabaseAccount[] = ['root@sys', 'proxyro@sys'];
+  if (kind === undefined || certainty !== 'definite') return accounts;
+  return accounts.filter((account) => account === SECRET_FIELD_BY_FAILURE[kind]);
 }

@@ -182,6 +182,40 @@ describe('the password command', () => {
     expect(secrets).toEqual(PROVIDED_PASSWORDS);
   });
 
+  it('causes no second precheck if it returns the passwords that have just failed on all three hosts', async () => {
+    const { result } = await runPrecheckWith({
+      responses: [PROBABLY_WRONG_PASSWORD, PROBABLY_WRONG_PASSWORD, PROBABLY_WRONG_PASSWORD],
+      stored: PROVIDED_PASSWORDS,
+      readPassword,
+    });
+
+    expect(result).toMatchObject({ failure: { kind: 'wrong-password' } });
+  });
+
+  it.each([
+    { kind: 'wrong-password', stored: { ...PROVIDED_PASSWORDS, ...STORED_PROXYRO } },
+    { kind: 'wrong-proxyro-password', stored: { ...PROVIDED_PASSWORDS, ...STORED_ROOT } },
+  ] as const)(
+    "causes no second precheck after a definite $kind if only the other account's password is new",
+    async ({ kind, stored }) => {
+      const responses = [buildObjection({ kind, certainty: 'definite' })];
+
+      const { result } = await runPrecheckWith({ responses, stored, readPassword });
+
+      expect(result).toMatchObject({ failure: { kind } });
+    },
+  );
+
+  it('has its new proxyro password tried if Moveout only guesses that the root password is the wrong one', async () => {
+    const { secrets } = await runPrecheckWith({
+      responses: [PROBABLY_WRONG_PASSWORD, PROBABLY_WRONG_PASSWORD, PROBABLY_WRONG_PASSWORD, VALID],
+      stored: { ...PROVIDED_PASSWORDS, ...STORED_PROXYRO },
+      readPassword,
+    });
+
+    expect(secrets).toEqual(PROVIDED_PASSWORDS);
+  });
+
   it('need not know a proxyro password that is stored', async () => {
     const { result, secrets } = await runPrecheckWith({
       responses: [VALID],
