@@ -219,16 +219,17 @@ function openSession(
   const queue = new PQueue({ concurrency: 1 });
   let pendingConnection: Promise<Connection> | undefined;
 
-  async function connect(): Promise<Connection> {
+  function connect(): Promise<Connection> {
     // OceanBase does not support the driver's default collation.
-    const connection = await createConnection({
-      uri,
-      charset: 'utf8mb4_bin',
-      connectTimeout: QUERY_TIMEOUT_MS,
-    });
-    // Without a listener, an error of the connection would end the process. The next query fails with it anyway.
-    connection.on('error', () => undefined);
-    return connection;
+    const options = { uri, charset: 'utf8mb4_bin', connectTimeout: QUERY_TIMEOUT_MS };
+    const opened: Promise<Connection> = createConnection(options).then((connection) =>
+      // On a connection that broke while idle, the next query would fail without a reason. A new one either works, or
+      // reveals the cause, such as a changed password.
+      connection.on('error', () => {
+        if (pendingConnection === opened) dropConnection();
+      }),
+    );
+    return opened;
   }
 
   function dropConnection(): void {
@@ -279,7 +280,7 @@ function isProgrammingError(error: unknown): boolean {
   return (error instanceof TypeError || error instanceof ReferenceError) && !('code' in error);
 }
 
-/** MySQL 8 rejects most logins without TLS. */
+/** MySQL 8 rejects most logins without TLS, and then gives a wrong password the same error. */
 const TLS_REQUIRED_CODES = ['PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED', 'ER_SECURE_TRANSPORT_REQUIRED'];
 const EXPIRED_PASSWORD_CODES = ['ER_MUST_CHANGE_PASSWORD', 'ER_MUST_CHANGE_PASSWORD_LOGIN'];
 const READ_ONLY_CODES = ['ER_OPTION_PREVENTS_STATEMENT', 'ER_READ_ONLY_MODE'];
@@ -316,7 +317,7 @@ function formatRejection(code: string, errno: number, sqlState: string): string 
   if (LIMIT_CODES.includes(code)) return undefined;
 
   if (TLS_REQUIRED_CODES.includes(code)) {
-    return `Moveout's database requires TLS. Add ?ssl={"rejectUnauthorized":true} to MOVEOUT_DATABASE_URL.`;
+    return `Moveout's database requires TLS. Add ?ssl={"rejectUnauthorized":true} to MOVEOUT_DATABASE_URL. If the login has worked before, also check its user name and password.`;
   }
   if (code === 'ER_BAD_DB_ERROR') {
     return `The database in MOVEOUT_DATABASE_URL does not exist (${code}). Create it, or correct its name.`;

@@ -18,6 +18,18 @@ import { describeDatabase } from '../../../support/storage/database-suite.ts';
 describeDatabase(MARIADB, (getServer) => {
   testEveryEngine(getServer);
 
+  it('blames the login if the password has changed, and the server has closed the idle connection', async () => {
+    const { createDatabase, query } = getServer();
+    await query("grant all on *.* to rotated@localhost identified by 'old'");
+    const { backend } = await openTestStorage((await createDatabase()).replace('root', 'rotated:old'));
+    await backend.assertPrivileges?.();
+
+    await query('kill user rotated');
+    await query("alter user rotated@localhost identified by 'new'");
+
+    await expect(backend.read('a')).rejects.toThrow('user name and password');
+  });
+
   // One engine is enough for these, and MariaDB creates a user and grants its privileges in one statement.
   describe('a user who lacks one privilege', () => {
     const PRIVILEGES = ['create', 'select', 'insert', 'update', 'delete'];
