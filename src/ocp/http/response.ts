@@ -78,9 +78,14 @@ export function createResponseParser(
 function createNonApiResponseError(
   ocpName: string,
   { method, path }: OcpHttpRequest,
-  { status, body }: RawResponse,
+  { status, body, redirectUrl }: RawResponse,
   mayBeUnsupported: boolean,
 ): OcpError {
+  if (redirectUrl !== undefined) {
+    const message = formatRedirect(ocpName, path, status, redirectUrl);
+    return new OcpError({ message, ocp: ocpName }, { outcome: 'unknown' });
+  }
+
   const isPage = isHtml(body);
 
   // OCP serves its console page for unknown paths. A gateway may also return a page after forwarding the
@@ -95,6 +100,16 @@ function createNonApiResponseError(
   const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
   const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocpName, 'URL')}${pathAdvice}.`;
   return new OcpError({ message, ocp: ocpName }, { outcome: 'unknown' });
+}
+
+/** Explains a redirect. Only one that keeps the endpoint's path reveals another address of the OCP. */
+function formatRedirect(ocpName: string, path: string, status: number, { origin, pathname }: URL): string {
+  const setting = getOcpSettingName(ocpName, 'URL');
+  if (pathname.endsWith(path)) {
+    const address = `${origin}${pathname.slice(0, -path.length)}`;
+    return `OCP ${ocpName} redirects to ${address} (HTTP ${status}), and Moveout does not follow redirects. If that is this OCP's address, put it in ${setting}.`;
+  }
+  return `OCP ${ocpName} redirects to a page at ${origin} (HTTP ${status}). Check ${setting}, which must lead directly to OCP, without a login gateway or the path of a console page.`;
 }
 
 /** Parses the data of a response. Throws {@link UnexpectedResponseError} if it does not match the schema. */

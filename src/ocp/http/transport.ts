@@ -13,6 +13,8 @@ import type { OcpConnection, OcpHttpRequest } from './connection.ts';
 export interface RawResponse {
   readonly status: number;
   readonly body: Buffer;
+  /** Where a redirect leads. Any part after its origin may hold a secret. */
+  readonly redirectUrl?: URL | undefined;
 }
 
 /** Carries requests to an OCP. The simulator provides an in-process implementation. */
@@ -70,7 +72,11 @@ export function createTransport(
         // undici ignores the signal until it is connected, which a proxy can delay, so pTimeout also watches
         // it.
         const response = await pTimeout(pendingResponse, { milliseconds: Number.POSITIVE_INFINITY, signal });
-        return { status: response.statusCode, body: Buffer.from(await response.body.arrayBuffer()) };
+        return {
+          status: response.statusCode,
+          body: Buffer.from(await response.body.arrayBuffer()),
+          redirectUrl: findRedirectUrl(response, url),
+        };
       } catch (cause) {
         throw isConnected ? cause : new RequestNotSentError('The request was not sent to OCP.', { cause });
       }
@@ -80,6 +86,14 @@ export function createTransport(
       await Promise.all([readDispatcher.destroy(), writeDispatcher.destroy()]);
     },
   };
+}
+
+function findRedirectUrl(
+  { statusCode, headers: { location } }: Dispatcher.ResponseData,
+  requestUrl: URL,
+): URL | undefined {
+  const isRedirect = statusCode >= 300 && statusCode < 400 && typeof location === 'string';
+  return isRedirect && URL.canParse(location, requestUrl.href) ? new URL(location, requestUrl) : undefined;
 }
 
 /**

@@ -92,6 +92,37 @@ describe('the outcome of a failed call', () => {
   });
 });
 
+describe('a redirect', () => {
+  async function captureMessage(status: number, location: string) {
+    const { ocp } = await stubOcp((response) => response.writeHead(status, { location }).end('<html>'));
+    return (await captureOcpError(ocp.listClusters())).message;
+  }
+
+  it.each([301, 302, 307, 308])(
+    "with HTTP %i to the same endpoint names the OCP's other address",
+    async (status) => {
+      const message = await captureMessage(status, 'https://ocp.example.com/hz/api/v2/ob/clusters?page=1');
+
+      expect(message).toContain('to https://ocp.example.com/hz (');
+      expect(message).toContain('put it in OCP_HZ_URL');
+    },
+  );
+
+  it('to a login page names only its server, because the rest may hold a secret', async () => {
+    const message = await captureMessage(
+      302,
+      'https://ops:hunter@sso.example.com/login;id=hunter?token=hunter',
+    );
+
+    expect(message).toContain('https://sso.example.com');
+    expect(message).not.toContain('hunter');
+  });
+
+  it('to an invalid address is an unexpected response', async () => {
+    expect(await captureMessage(301, 'https://')).toContain('instead of API data (HTTP 301)');
+  });
+});
+
 describe('a task that does not exist', () => {
   it('is recognized by HTTP 404', async () => {
     const { ocp } = await stubOcp(replyWithError(404, NO_CODE, 'No.'));
