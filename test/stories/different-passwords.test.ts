@@ -71,6 +71,29 @@ describe('a form with inputs for each cluster', () => {
     }));
 });
 
+describe('a form that is too large for an acknowledgment', () => {
+  const names = TWENTY.map((name) => `${name}_settlement_production_hangzhou_zone_a_primary`);
+  const setup = {
+    inventory: withOwnPasswords(buildInventory(names)),
+    ocp: { takeOverPreCheck: delayBySeconds(2) },
+  };
+
+  it('keeps what was typed during a slow check, so that only the wrong password must be corrected', () =>
+    runTrial(setup, async (trial) => {
+      const form = await openSplitForm(trial, names);
+      await typeCorrectPasswords(form, names.slice(1));
+      await trial.submitModal(form);
+      expect(JSON.stringify(form.view.blocks.find(({ block_id }) => block_id === 'notice'))).toContain(
+        names[0],
+      );
+
+      await typeCorrectPasswords(form, names.slice(0, 1));
+
+      expect(await trial.submitModal(form)).toBeUndefined();
+      expect(trial.getRequest().spec.migrations).toHaveLength(20);
+    }));
+});
+
 describe('a form with one password for all clusters', () => {
   it('names the clusters for which that password fails, and keeps them in the form', () =>
     runTrial({ inventory }, async (trial) => {

@@ -30,6 +30,8 @@ export const LIMITS = {
   confirm: { title: 100, text: 300, button: 30 },
   /** The bot must acknowledge a command, click, submission or option load within this time. */
   ackMs: 3_000,
+  /** Undocumented: Socket Mode is reported to drop a larger message silently (slack-go/slack#1196). */
+  ackBytes: 20_480,
   trigger: { uses: 1 },
   responseUrl: { uses: 5, ttlMs: 30 * 60_000 },
   socket: { connections: 10, ticketMs: 30_000, pingMs: 10_000, drainMs: 10_000, closeTimeoutMs: 500 },

@@ -15,7 +15,7 @@ import {
   WRONG_USER_MESSAGE,
 } from '../text/errors.ts';
 import { SEVERITY_ICONS } from '../text/icons.ts';
-import { escapeText, formatChannel } from '../text/mrkdwn.ts';
+import { escapeText, formatChannel, SLACK_LIMITS } from '../text/mrkdwn.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-sessions.ts';
 
 /** The fixed parts of a modal, which are known before its content has loaded. */
@@ -180,6 +180,8 @@ export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAG
 export type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
 
 const PENDING_MESSAGE = '⏳ Working on it… Editing or closing this dialog does not undo your submission.';
+/** Slack may keep showing this field error, so it must stay true once the result has appeared. */
+const SEE_BELOW_MESSAGE = 'The status of your submission appears below.';
 const IGNORED_CLICK_MESSAGE = 'This click was ignored, because Moveout was still checking the previous one.';
 
 /** The pauses between checks for a placeholder. They add up to more than Slack waits for an ack. */
@@ -219,6 +221,28 @@ export async function ackWithPlaceholder(
     }
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
+}
+
+function canFitInAck(action: ViewResponseAction): boolean {
+  return Buffer.byteLength(JSON.stringify(action)) <= SLACK_LIMITS.ackPayloadBytes;
+}
+
+/**
+ * Acknowledges a submission, and then shows a view that the ack cannot carry.
+ *
+ * An empty ack would close the modal, and a smaller view would lose what was typed. Only a field error keeps both.
+ */
+async function ackThenUpdate(
+  slack: ListenerContext,
+  { ack, view }: Pick<ViewSubmissionArgs, 'ack' | 'view'>,
+  nextView: ModalView,
+): Promise<void> {
+  if (view.blocks.some(({ type }) => type === 'input')) {
+    await ack(buildErrorAction(view, SEE_BELOW_MESSAGE));
+  } else {
+    await ackWithPlaceholder(slack, { ack, view }, renderResponseView(view, { text: PENDING_MESSAGE }));
+  }
+  await updateModal(slack, view.id, { view: nextView });
 }
 
 /** Runs `onSubmit`, and turns any error into a response for the user. */
@@ -266,8 +290,11 @@ export async function handleModalSubmission(
       ...toErrorResponse(view, PENDING_MESSAGE),
       title: 'Please Wait…',
     });
+    const showPlaceholder = canFitInAck({ response_action: 'update', view: placeholder })
+      ? ackWithPlaceholder
+      : ackThenUpdate;
     // The submission continues even if the ack fails, so its result must still unlock the modal and be shown.
-    await ackWithPlaceholder(slack, { ack, view }, placeholder).catch((error: unknown) =>
+    await showPlaceholder(slack, { ack, view }, placeholder).catch((error: unknown) =>
       reportError(slack, 'modal', error, { user: userId }),
     );
   }
@@ -285,7 +312,11 @@ export async function handleModalSubmission(
   if (!isInTime) return showLateResponse(slack, userId, view, response);
 
   // An empty ack closes the modal.
-  return response === undefined ? ack() : ack(toResponseAction(view, response));
+  if (response === undefined) return ack();
+
+  const action = toResponseAction(view, response);
+  if (canFitInAck(action)) return ack(action);
+  return ackThenUpdate(slack, { ack, view }, renderResponseView(view, response));
 }
 
 /** Shows the result of a submission that was already acknowledged. `response` is `undefined` if it has succeeded. */

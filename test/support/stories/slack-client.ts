@@ -1,5 +1,6 @@
 /** Joins the Slack simulator's modals to the real Bolt listeners without a socket, so that both run in virtual time. */
 
+import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:querystring';
 import { App } from '@slack/bolt';
@@ -11,7 +12,7 @@ import { userActionHandlers } from '../../../src/simulators/slack/control-api/us
 import { SlackApiError } from '../../../src/simulators/slack/errors.ts';
 import { LIMITS } from '../../../src/simulators/slack/limits.ts';
 import type { JsonObject, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
-import type { EnvelopeAck } from '../../../src/simulators/slack/socket-mode/ack.ts';
+import { type EnvelopeAck, isAckTooLarge } from '../../../src/simulators/slack/socket-mode/ack.ts';
 import { parseArgs } from '../../../src/simulators/slack/web-api/call.ts';
 import { viewMethods } from '../../../src/simulators/slack/web-api/views.ts';
 import { createWorkspace } from '../../../src/simulators/slack/workspace.ts';
@@ -59,6 +60,8 @@ export async function startWithSlackClient(world: World, latencyMs = 0) {
   workspace.sockets.dispatch = (_type, body) => {
     const acked = new Promise<EnvelopeAck>((resolve) => {
       const ack = async (payload: JsonObject = {}) => {
+        if (isAckTooLarge(JSON.stringify({ envelope_id: randomUUID(), payload }))) return;
+
         const json = JSON.stringify(payload);
         received.push(json);
         resolve({ kind: 'acked', payload: JSON.parse(json), latencyMs: 0 });

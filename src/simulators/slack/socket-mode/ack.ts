@@ -1,3 +1,4 @@
+import { LIMITS } from '../limits.ts';
 import type { JsonObject, UserActionResult } from '../shared/protocol.ts';
 
 /** The result of sending an envelope. It is `lost` if the ack timed out or the connection dropped. */
@@ -5,6 +6,11 @@ export type EnvelopeAck =
   | { readonly kind: 'acked'; readonly payload: JsonObject; readonly latencyMs: number }
   | { readonly kind: 'lost' }
   | { readonly kind: 'not-connected' };
+
+/** Whether Slack would drop this socket message, which is the JSON of an ack with its envelope ID. */
+export function isAckTooLarge(message: string): boolean {
+  return Buffer.byteLength(message) > LIMITS.ackBytes;
+}
 
 /** Converts the bot's ack, or its absence, to the result that the user sees. */
 export function toActionResult(ack: EnvelopeAck): UserActionResult {

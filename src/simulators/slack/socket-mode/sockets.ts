@@ -7,7 +7,7 @@ import { LIMITS } from '../limits.ts';
 import { isObject, parseJson } from '../shared/json.ts';
 import type { Json, JsonObject } from '../shared/protocol.ts';
 import { generateId } from '../state/ids.ts';
-import type { EnvelopeAck } from './ack.ts';
+import { type EnvelopeAck, isAckTooLarge } from './ack.ts';
 
 type EnvelopeType = 'slash_commands' | 'interactive' | 'events_api';
 
@@ -142,6 +142,8 @@ export class SocketModeServer {
   }
 
   #handleMessage(text: string): void {
+    if (isAckTooLarge(text)) return;
+
     const message = parseJson(text);
     if (!isObject(message)) return;
     const pending = this.#pending.get(String(message.envelope_id));

@@ -8,12 +8,14 @@
 import type { ModalView } from '@slack/types';
 import { WebAPIPlatformError } from '@slack/web-api';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { isAckTooLarge } from '../../../../src/simulators/slack/socket-mode/ack.ts';
 import { ACK_DEADLINE_MS } from '../../../../src/slack/client/web-client.ts';
 import { encodeSelection } from '../../../../src/slack/form/model.ts';
 import { renderLoadingView } from '../../../../src/slack/form/view.ts';
 import { handlePickerSubmission } from '../../../../src/slack/listeners/form.ts';
 import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
 import type { ModalResponse } from '../../../../src/slack/modals/modal-sessions.ts';
+import { buildSection } from '../../../../src/slack/text/blocks.ts';
 import { failWith } from '../../../support/app/idle-engine.ts';
 import { createIdleSlack } from '../../../support/app/idle-slack.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
@@ -192,6 +194,34 @@ describe('a submission that is too slow for the ack', () => {
     // The confirmation links to the channel.
     expect(JSON.stringify(shown)).toContain(slack.channel);
     expect(slack.modalSessions.get('V1')).toBeUndefined();
+  });
+});
+
+describe('a response that is too large for the ack', () => {
+  // Ten of these texts have only 9,000 characters, but 27,000 bytes.
+  const text = '错'.repeat(900);
+  const ids = [...'abcdefghij'];
+  const inputs = ids.map((id) => ({ type: 'input', block_id: id }));
+  const view = { ...renderLoadingView(), blocks: ids.map(() => buildSection(text)) };
+  const errors = Object.fromEntries(ids.map((id) => [id, text]));
+
+  it.each<{ content: string; blocks: object[]; response: ModalResponse }>([
+    { content: 'field errors', blocks: inputs, response: rejectInputs(errors) },
+    { content: 'a view for a form', blocks: inputs, response: { text, view } },
+    { content: 'a view for a modal without inputs', blocks: [], response: { text, view } },
+  ])('follows a small ack that keeps the modal open, if it has $content', async ({ blocks, response }) => {
+    const { slack, shown, args } = await createSubmission();
+    Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
+    const ack = vi.fn();
+
+    await Promise.all([
+      handleModalSubmission(slack, { ...args, ack }, async () => response),
+      vi.advanceTimersByTimeAsync(10_000),
+    ]);
+
+    expect(ack.mock.calls).toMatchObject([[{ response_action: expect.any(String) }]]);
+    expect(isAckTooLarge(JSON.stringify(ack.mock.calls))).toBe(false);
+    expect(JSON.stringify(shown.at(-1))).toContain(text);
   });
 });
 
