@@ -26,6 +26,7 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'standby-first': { ...inSource, standby: 'payments:1002' },
   'standbys-unknown': { ocp: 'bj', standbys: ['payments:1002'] },
   'proxy-on-hosts': { ...inSource, proxy: 'odp-pay' },
+  'shared-storage': inSource,
   'name-conflict': inTarget,
   'services-unreported': inSource,
   'host-use-unknown': { ocp: 'bj', cluster },

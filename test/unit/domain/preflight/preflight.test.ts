@@ -251,7 +251,14 @@ describe("a cluster that may store its OCP's own data", () => {
 });
 
 describe('features that may not survive the migration', () => {
-  it('warns about shared storage, because an OCP may be unable to take such a cluster over', () => {
+  it('blocks shared storage with a target, because no supported OCP can take such a cluster over', () => {
+    const findings = listFindings('on shared storage', 'with the target sh');
+
+    const cause = { code: 'shared-storage', ...ORDERS_IN_HZ };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+  });
+
+  it('only warns about shared storage without a target', () => {
     const findings = listFindings('on shared storage');
 
     expect(findings).toEqual([{ level: 'warning', warning: { code: 'shared-storage', ocp: 'hz' } }]);
