@@ -36,9 +36,7 @@ export async function resumeAfterOutage(
   if (step.kind === 'takeover') await checkTakeover(attempt, step.intent);
   if (step.kind === 'move-out') {
     const check = await checkMoveOut(attempt, step.intent);
-    if (check.kind === 'proxy-wait' && check.proxies.length > 0) {
-      await checkProxyGroup(attempt, check.proxies);
-    }
+    if (check.kind === 'proxy-wait') await checkProxyGroup(attempt, check.proxies);
 
     // The outage may have been Slack's. No read shows whether Slack works again, so the delivery itself is tried.
     const isDue = check.kind === 'passed' && attempt.migration.history.startedAt !== undefined;
