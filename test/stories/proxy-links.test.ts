@@ -10,6 +10,7 @@ function buildLinkedProxy(...clusterNames: string[]) {
   return {
     id: 1,
     name: 'odp',
+    obproxies: [{ ip: '10.0.9.1', sqlPort: 2883, status: 'RUNNING' }],
     obLinks: clusterNames.map((clusterName) => ({ clusterName, obClusterId: 1 })),
   };
 }
@@ -40,6 +41,18 @@ describe('an OBProxy that must move first', () => {
       await linkProxyTo(trial, 'shop');
       await trial.waitMinutes(12);
       expect(trial.getRequest().proxyWait).toMatchObject({ proxies: ['odp'] });
+    }));
+
+  it('needs a new approval after someone has renamed it, and does not count as unreadable', () =>
+    runTrial(oldSource, async (trial) => {
+      await trial.complete(await trial.openForm('shop'));
+      await trial.world.ocps.update((state) => ({
+        ...state,
+        proxyClusters: state.proxyClusters.map((proxy) => ({ ...proxy, name: 'renamed' })),
+      }));
+      await trial.decide('approve');
+
+      expect(getStallCause(trial)).toEqual({ code: 'proxy-linked', cluster: 'shop:1' });
     }));
 
   it.each<{ unknown: string; variation: Variation; code: string }>([
