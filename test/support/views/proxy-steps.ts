@@ -12,7 +12,7 @@ export function buildProxy(
   migrations: RequestSpec['migrations'],
   overrides: Partial<ProxySpec> = {},
 ): ProxySpec {
-  const requestedClusters = migrations.flat().map(getClusterKey);
+  const requestedClusters = overrides.requestedClusters ?? migrations.flat().map(getClusterKey);
   return {
     name: 'obproxy_pay',
     workMode: 'CONFIG_URL',

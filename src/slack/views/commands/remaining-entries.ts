@@ -120,7 +120,7 @@ function formatRemainingProxies(
 
   const servingMetadata = proxies.filter(({ serves }) => serves.some((key) => metadataKeys.includes(key)));
   return compact([
-    `OCP ${ocp} lists ${formatProxies(proxies, MAX_NAMES)}. The request for an OBProxy's clusters says when and how to move it.`,
+    `OCP ${ocp} lists ${formatProxies(proxies, MAX_NAMES)}. The request for an OBProxy's clusters says when and how to move it, and so does Moveout's runbook.`,
     formatMetadataWarning(ocp, servingMetadata),
   ]);
 }

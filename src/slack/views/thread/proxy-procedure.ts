@@ -18,7 +18,7 @@ import type { Reply } from './reply.ts';
 const TIMING: Readonly<Record<ProxySpec['order'], string>> = {
   'proxy-first': 'Do steps 1 to 3 in advance, and step 4 only while Moveout asks for it.',
   'clusters-first':
-    'Do steps 1 to 3 in advance. Do the others in one quiet hour, after the clusters of its applications are migrated, or when another request asks for it.',
+    'Do steps 1 to 3 in advance. Do the others in one quiet hour, after the clusters of its applications are migrated. If another request asks for its move-out, follow that request instead.',
 };
 
 /** Formats the procedure for all of a request's OBProxies. It depends only on the spec, so it never goes out of date. */
@@ -33,11 +33,11 @@ export function formatProxyProcedure(view: RequestView): Reply {
   );
   const steps = formatSteps([
     `*Check its links.* In ${formatOcpLink(source, view)}, open OBProxy, and note its clusters, servers, startup mode and parameters. Do not move it while OCP ${source} reaches its own data through it. Do not unlink an application's cluster, which cuts that application off.`,
-    `*Prepare its new place.* In ${formatOcpLink(status.target, view)}, create an OBProxy cluster with the same startup mode, and copy the parameters to it. For OceanBase 4.x, also give it a V4 OBProxy on a spare host.`,
-    '*Check its servers.* Each must be running, installed from the RPM, and the only OBProxy on its host. Connect to each cluster through each server once.',
-    `*Move it out.* In OCP ${source}, click More > Migrate OBProxy Cluster, and export any load balancer settings. Select the hosts that run nothing else, and no others. *Do not restart it before its takeover*, or applications lose the database. Avoid server changes and switchovers in its clusters too.`,
-    `*Take it over* once ${target} lists all clusters of its applications. There, add its hosts, link those clusters to the new OBProxy cluster, and click Take over OBProxy. Enter all of its servers, and import any load balancer settings. *This interrupts connections.*`,
-    `*Test it* with an application's own connection string, and then click ${formatButtonReference('close-follow-ups', status)} on the card. Moveout does not verify the takeover.`,
+    `*Prepare its new place.* In ${formatOcpLink(status.target, view)}, create an OBProxy cluster with the same startup mode, and copy the parameters to it. For OceanBase 4.x, also give it a V4 OBProxy on a spare host. V4 and older OBProxies cannot be mixed.`,
+    '*Check its servers.* Each must be running, V1.8.0 or later, installed from the RPM, and the only OBProxy on its host. Connect to each cluster through each server once.',
+    `*Move it out.* In OCP ${source}, click More > Migrate OBProxy Cluster, and export any load balancer settings. As the hosts to delete, select exactly those that run nothing else. *Do not restart it before its takeover*, or applications lose the database. Avoid server changes and switchovers in its clusters too.`,
+    `*Take it over* once ${target} lists all clusters of its applications. There, add its hosts, link those clusters to the new OBProxy cluster, and click Take over OBProxy. Enter all of its servers, and import any load balancer settings. Have its \`root@proxysys\` password ready. *This interrupts connections.*`,
+    `*Test it* with an application's own connection string, and check that any config URL names the OCP of its clusters. Then click ${formatButtonReference('close-follow-ups', status)} on the card. Moveout does not verify the takeover.`,
   ]);
 
   return {
@@ -45,9 +45,9 @@ export function formatProxyProcedure(view: RequestView): Reply {
       `*${PROCEDURE_TITLE}*`,
       ...timings,
       '',
-      steps,
+      steps.replaceAll('\n', '\n\n'),
       '',
-      `If it has moved out already, do not restart it, and do steps 2, 5 and 6. *Details* on the card has what OCP ${source} reported about it.`,
+      `If it is in no OCP already, do not restart it. Read its parameters from the running OBProxy, and do steps 2, 3, 5 and 6. *Details* in the card's ⋯ menu has what OCP ${source} reported about it.`,
       'If only some of its clusters were migrated, request the others before its takeover.',
       `If its clusters have stayed in OCP ${source} or come back, it belongs there. Leave it, or take it over there again, and then do step 6.`,
     ].join('\n'),
