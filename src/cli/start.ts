@@ -3,6 +3,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Agent, setGlobalDispatcher } from 'undici';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts';
 import { refreshFollowUps } from '../app/engine.ts';
 import { type Config, loadConfig } from '../config/config.ts';
@@ -77,6 +78,9 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
     await startMoveout({ ...options, channel: config.channel ?? '', slack: config.slack });
     return;
   }
+
+  // With NODE_USE_ENV_PROXY, calls to the simulator would otherwise go to the user's proxy.
+  setGlobalDispatcher(new Agent());
 
   // The simulator is loaded lazily, so that it uses no memory in production.
   const { startBundledSlackSimulator } = await import('../simulators/slack/simulator.ts');

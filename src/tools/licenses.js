@@ -19,19 +19,19 @@ const FONTS = [
   },
 ];
 
-/** Adds the page's packages and fonts to the SBOM, and writes all license texts to `dist/licenses.txt`. */
-export function completeLicenseFiles(sbomPath, pageSbomPath) {
+/** Adds the page's packages and fonts to the SBOM, and writes all license texts to the build's `licenses.txt`. */
+export function completeLicenseFiles(directory, sbomPath, pageSbomPath) {
   const sbom = JSON.parse(readFileSync(sbomPath, 'utf8'));
   const pageSbom = JSON.parse(readFileSync(pageSbomPath, 'utf8'));
-  sbom.components.push(...pageSbom.components, ...FONTS.map(toComponent));
+  sbom.components.push(...pageSbom.components, ...FONTS.map((font) => toComponent(directory, font)));
   writeFileSync(sbomPath, `${JSON.stringify(sbom, undefined, 2)}\n`);
   // A set, because some packages are installed in several folders.
   const sections = new Set([sbom.metadata.component, ...sbom.components].map(formatLicense));
-  writeFileSync('dist/licenses.txt', [...sections].join('\n\n'));
+  writeFileSync(`${directory}/licenses.txt`, [...sections].join('\n\n'));
 }
 
-function toComponent({ licenseId, licenseFile, ...identity }) {
-  const text = { encoding: 'base64', content: readFileSync(`dist/page/${licenseFile}`, 'base64') };
+function toComponent(directory, { licenseId, licenseFile, ...identity }) {
+  const text = { encoding: 'base64', content: readFileSync(`${directory}/page/${licenseFile}`, 'base64') };
   return {
     type: 'library',
     ...identity,
