@@ -1,0 +1,80 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { OFFLINE_SLACK } from './command.ts';
+import { copyProject, DEVELOPER_SETTINGS, signalGroup } from './project-copy.ts';
+
+describe('npm run demo', () => {
+  beforeEach((context) => skipWithout(context, 'signals'));
+
+  it("migrates payments in plain text, whatever the user's environment and .env say", async () => {
+    const { directory, tempDirectory, run } = await copyProject();
+    const settings = {
+      ...DEVELOPER_SETTINGS,
+      ...OFFLINE_SLACK,
+      NODE_ENV: 'production',
+      LOG_LEVEL: 'loud',
+      MOVEOUT_APPROVALS: '2',
+      MOVEOUT_DATA_DIR: 'real-data',
+      MOVEOUT_DATABASE_URL: 'mysql://root@127.0.0.1:1/moveout',
+      MOVEOUT_INVENTORY: 'missing.json',
+    };
+    const assignments = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
+    await writeFile(join(directory, '.env'), assignments.join(''));
+    const filesBefore = await readdir(directory);
+
+    const demo = run('npm run demo', settings);
+
+    expect(await demo.exited, demo.stderr()).toMatchObject({ code: 0 });
+    const output = demo.stdout();
+    expect(output.match(/> move out|SIGKILL|\/moveOut|\/takeOver/g)).toEqual([
+      '> move out',
+      'SIGKILL',
+      '/moveOut',
+      '/takeOver',
+    ]);
+    expect(output).not.toMatch(/⚠|root@sys/);
+    expect(output.split('\n').filter((line) => line.length > 80 || /\p{Cc}/u.test(line))).toEqual([]);
+    expect(new Set(await readdir(directory))).toEqual(new Set([...filesBefore, 'dist']));
+    expect(await readdir(tempDirectory)).toEqual([]);
+    await expect.poll(() => signalGroup(demo.pid, 0)).toBe(false);
+  });
+
+  it('exits with 1 if the bot sends a second move-out, although the cluster arrives', async () => {
+    const { directory, tempDirectory, run } = await copyProject();
+    const file = join(directory, 'src/engine/migration/move-out.ts');
+    const source = await readFile(file, 'utf8');
+    await writeFile(file, source.replace(/client\.moveOut\([^)]*\)/, '$&.finally(() => $&.catch(() => {}))'));
+
+    const demo = run('npm run demo');
+
+    expect(await demo.exited).toMatchObject({ code: 1 });
+    expect(demo.stdout().match(/RUNNING|\/moveOut/g)).toEqual(['RUNNING', '/moveOut', '/moveOut']);
+    expect(await readdir(tempDirectory)).toEqual([]);
+  });
+
+  it('leaves no process or file behind after Ctrl+C during the move-out', async () => {
+    const { tempDirectory, run } = await copyProject();
+    const demo = run('npm run demo');
+    await demo.waitForOutput(/▶/);
+    expect(await readdir(tempDirectory)).toHaveLength(1);
+
+    signalGroup(demo.pid, 'SIGINT');
+
+    expect((await demo.exited).code).not.toBe(0);
+    await expect.poll(() => signalGroup(demo.pid, 0)).toBe(false);
+    expect(await readdir(tempDirectory)).toEqual([]);
+    expect(demo.stderr().trim()).toBe('');
+  });
+
+  it('finishes quietly and keeps its exit code if its reader closes the pipe', async () => {
+    const { tempDirectory, run } = await copyProject();
+
+    const demo = run('(npm run demo; echo "exit code $?" >&2) | head');
+    await demo.exited;
+
+    expect(demo.stderr()).toBe('exit code 0\n');
+    expect(await readdir(tempDirectory)).toEqual([]);
+  });
+});

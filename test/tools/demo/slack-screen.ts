@@ -1,0 +1,90 @@
+/** Shows in the terminal what a user sees and enters in the simulated Slack. */
+import { filterObjects } from '../../../src/simulators/slack/shared/json.ts';
+import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
+import { listStatefulElements } from '../../../src/simulators/slack/shared/state-values.ts';
+import { PHASE_ICONS } from '../../../src/slack/text/icons.ts';
+import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';
+import { flattenBlocks, getMessageText, getVisibleText } from '../../support/slack/block-text.ts';
+import type { ModalDriver } from '../../support/slack/modal-driver.ts';
+import type { UserDriver } from '../../support/slack/user-driver.ts';
+import { waitUntil } from '../../support/system/wait-until.ts';
+import { quote, quoteLive, quoteTyping } from './terminal.ts';
+
+const PROGRESS_BLOCK_ID = JSON.stringify({ kind: 'progress' } satisfies ReplyTopic);
+const FINISHED_STEP_MARK = '✓';
+
+/** Shows a message with names instead of user IDs, and without its overflow menu. */
+export async function showMessage(reader: UserDriver, message: MessageSnapshot): Promise<void> {
+  let text = removeMarkup(getMessageText(message)).replaceAll(/ ?\[… [^\]]*\]/g, '');
+  for (const { id, name } of (await reader.fetchWorkspace()).users) {
+    text = text.replaceAll(`@${id}`, `@${name}`);
+  }
+
+  const [headline = '', ...body] = text.split('\n');
+  await quote(headline, 'bold');
+  await quote(body.join('\n'));
+}
+
+/** Shows a form's title, and everything above its first field. */
+export async function showFormIntro({ view }: ModalDriver): Promise<void> {
+  const firstField = view.blocks.findIndex(({ type }) => type === 'input');
+  await quote(view.title, 'bold');
+  await quote(removeMarkup(flattenBlocks(view.blocks.slice(0, firstField))));
+}
+
+/** Shows each filled field with the value that the form will submit. Hints and unselected options are left out. */
+export async function showFilledFields(reader: UserDriver, form: ModalDriver): Promise<void> {
+  const { users } = await reader.fetchWorkspace();
+  for (const { block, blockId, actionId } of listStatefulElements(form.view.blocks)) {
+    const state = form.values[blockId]?.[actionId] ?? {};
+    const userIds = [state.selected_users].flat();
+    const choices = [
+      ...filterObjects(state.selected_options).map(({ text }) => `[x] ${getVisibleText(text)}`),
+      ...filterObjects([state.selected_option ?? null]).map(({ text }) => `${getVisibleText(text)} ▾`),
+      ...users.filter(({ id }) => userIds.includes(id)).map(({ name }) => `@${name} ▾`),
+    ];
+    if (!state.value && choices.length === 0) continue;
+
+    await quote(getVisibleText(block.label));
+    for (const choice of choices) await quote(`  ${choice}`, 'cyan');
+    if (typeof state.value === 'string') await quoteTyping(state.value);
+  }
+  await quote(`[${form.view.submit}]`);
+}
+
+/**
+ * Returns a function that shows the progress in a card's thread until `hasEnded` holds. The bot keeps editing one reply,
+ * and each finished step is shown once.
+ */
+export function createProgressFollower(reader: UserDriver, card: MessageSnapshot) {
+  const shownSteps = new Set<string>();
+
+  /** Returns whether a step is running. */
+  async function showNewSteps(): Promise<boolean> {
+    // The reply's first line names the cluster, and the others are the steps.
+    const lines = (await reader.fetchReplies(card.channel, card.ts))
+      .filter(({ blocks }) => blocks?.[0]?.block_id === PROGRESS_BLOCK_ID)
+      .flatMap((reply) => removeMarkup(getMessageText(reply)).split('\n').slice(1));
+
+    for (const step of lines.filter((line) => line.startsWith(FINISHED_STEP_MARK))) {
+      if (!shownSteps.has(step)) await quote(step, 'green');
+      shownSteps.add(step);
+    }
+
+    const runningStep = lines.findLast((line) => line.startsWith(PHASE_ICONS.running));
+    if (runningStep !== undefined) await quoteLive(runningStep);
+    return runningStep !== undefined;
+  }
+
+  return async (hasEnded: (isStepRunning: boolean) => Promise<boolean> | boolean): Promise<void> => {
+    await waitUntil(
+      async () => (await hasEnded(await showNewSteps())) || undefined,
+      async () => `The migration is stuck:\n${getMessageText(await reader.refetchMessage(card))}`,
+      { timeoutMs: 120_000, intervalMs: 100 },
+    );
+  };
+}
+
+function removeMarkup(text: string): string {
+  return text.replaceAll(/\*|^> /gm, '');
+}
