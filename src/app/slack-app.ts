@@ -142,6 +142,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     channel,
     requiredApprovals: config.approvals,
     approvers: config.approvers,
+    isSlackSimulated: options.ocpPanelUrl !== undefined,
     diagnosticChecks: createDiagnosticChecks({
       config,
       slack: slackSetup,

@@ -33,6 +33,8 @@ export interface ListenerContext extends SlackContext {
   readonly requiredApprovals: number;
   /** MOVEOUT_APPROVERS. Its groups are asked to approve when the requester selects no one. */
   readonly approvers?: Allowlist | undefined;
+  /** Whether Slack is the simulator, as in the demo and in practice mode. */
+  readonly isSlackSimulated?: boolean;
   readonly modalSessions: ModalSessionStore;
   readonly passwordAttempts: PasswordAttemptLimiter;
   readonly log: Logger;

@@ -36,7 +36,7 @@ it('`/moveout payments` opens a form', async () => {
   await form.close();
 });
 
-it('The form has a checked box for each host that OCP will delete (above ten hosts: their names)', async () => {
+it('The form has a checked box for each host that OCP will delete (above ten hosts: their number and the first names)', async () => {
   // The label of each box starts with its host's name.
   const threeHostForm = await openForm(ada, 'payments');
   expect(threeHostForm.listChecked(FIELDS.hosts).map((text) => text.split(' ')[0])).toEqual(
@@ -53,9 +53,11 @@ it('The form has a checked box for each host that OCP will delete (above ten hos
   expect(tenHostForm.listChecked(FIELDS.hosts)).toHaveLength(10);
   await tenHostForm.close();
 
-  // With all 64, the form names each host.
+  // With all 64, the form counts them, and names the first eight.
   const manyHostForm = await openForm(ada, 'analytics');
-  for (const host of app.listHostNames('analytics')) expect(manyHostForm.text()).toContain(host);
+  const namedHosts = manyHostForm.text().match(/analytics-[a-z]\d+/g);
+  expect(manyHostForm.text()).toContain('64 hosts will be deleted');
+  expect(namedHosts).toEqual(app.listHostNames('analytics').slice(0, 8));
   await manyHostForm.close();
 
   // The same holds for a request with several clusters, whose hosts count together.
@@ -69,7 +71,8 @@ it('The form has a checked box for each host that OCP will delete (above ten hos
 
   await selectClusters(ada, 'payments', 'analytics');
   const largeBatchForm = await waitForForm(ada);
-  for (const host of [...app.listHostNames('payments'), ...app.listHostNames('analytics')]) {
+  expect(largeBatchForm.text()).toContain('67 hosts will be deleted');
+  for (const host of [...app.listHostNames('payments'), ...app.listHostNames('analytics')].slice(0, 8)) {
     expect(largeBatchForm.text()).toContain(host);
   }
   await largeBatchForm.close();
@@ -132,6 +135,14 @@ it('Only a STOPPED, RUNNING or UNAVAILABLE cluster can be migrated', async () =>
   for (const status of ['STOPPED', 'RUNNING', 'UNAVAILABLE']) expect(await canMigrate(status)).toBe(true);
   for (const status of ['RESTARTING', 'OPERATING', 'UPGRADING']) expect(await canMigrate(status)).toBe(false);
   expect(await canMigrate('RESTARTING', 'orders:1003'), 'a standby').toBe(false);
+
+  // No target can connect to the stopped archive_2024. The form says so at once, and offers a plain move-out.
+  const stoppedForm = await openForm(ada, 'archive_2024');
+  expect(stoppedForm.text()).toContain('is stopped');
+  expect(stoppedForm.hasField(FIELDS.phrase)).toBe(false);
+  await selectNoTarget(stoppedForm);
+  await stoppedForm.waitForField(FIELDS.phrase);
+  await stoppedForm.close();
 });
 
 it('A standby moves out before its primary, even if another OCP manages the standby', async () => {

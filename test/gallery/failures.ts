@@ -46,6 +46,7 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'start-missed': {},
   'already-requested': { requestId: 'MO-3QF0T1' },
   'name-reserved': { ocp: 'sh', requestId: 'MO-3QF0T1' },
+  'cluster-stopped': { ocp: 'sh', cluster: 'payments:1001' },
   'precheck-failed': { ocp: 'sh', isStopped: true, hasIdcMismatch: true },
   'stale-record': { ...inSource, status: 'moved-out' },
   'ssh-credential-missing': { ocp: 'sh', hosts },

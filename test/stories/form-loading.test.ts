@@ -300,21 +300,25 @@ describe('a change in the open form', () => {
   ])(
     'to $title during a load submits nothing until the form shows the input that it needs',
     ({ field, choice, newInput }) =>
-      runTrial(SLOW_TARGETS, async ({ openForm, settle, fill, submitModal }) => {
-        const form = await openForm();
-        await form.select(FIELDS.target, 'bj');
-        await fill(await settle(form));
+      // With two SSH credentials, none is preselected.
+      runTrial(
+        { ...SLOW_TARGETS, ocp: { ...SLOW_TARGETS.ocp, credentials: offerTwo } },
+        async ({ openForm, settle, fill, submitModal }) => {
+          const form = await openForm();
+          await form.select(FIELDS.target, 'bj');
+          await fill(await settle(form));
 
-        // The change and a first submission come while sh is still loading.
-        await form.select(FIELDS.target, 'sh');
-        await form.select(field, choice);
-        expect(await submitModal(form)).toBeDefined();
+          // The change and a first submission come while sh is still loading.
+          await form.select(FIELDS.target, 'sh');
+          await form.select(field, choice);
+          expect(await submitModal(form)).toBeDefined();
 
-        // The form has arrived for the earlier choice, so the second submission only brings it up to date.
-        await fill(form);
-        expect(await submitModal(form)).toBeDefined();
-        expect(form.listMissingFields()).toMatchObject([{ blockId: newInput }]);
-      }),
+          // The form has arrived for the earlier choice, so the second submission only brings it up to date.
+          await fill(form);
+          expect(await submitModal(form)).toBeDefined();
+          expect(form.listMissingFields()).toMatchObject([{ blockId: newInput }]);
+        },
+      ),
   );
 
   it('to the target that it shows is requested, even if that was chosen while another one loaded', () =>

@@ -1,7 +1,7 @@
 import { checkPermission, isLookupFailure } from '../../domain/actions/permissions.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import { reportError } from '../client/error-reporter.ts';
-import { fetchUserName } from '../client/user-directory.ts';
+import { fetchChannelMembers, fetchUserName } from '../client/user-directory.ts';
 import type { ListenerContext } from '../context.ts';
 import { formatCount } from '../text/lists.ts';
 import type { FormModel } from './model.ts';
@@ -12,9 +12,11 @@ export const APPROVERS_UNKNOWN_MESSAGE =
 /** Each preselected user costs a lookup while the form opens, and is mentioned in the thread. */
 const MAX_PRESELECTED_APPROVERS = 20;
 
-/** Lists the users in `MOVEOUT_APPROVERS` whom the form preselects: those who can approve this user's request. */
+/** Lists the users whom the form preselects: normally those in `MOVEOUT_APPROVERS` who can approve this request. */
 export async function fetchDefaultApprovers(slack: ListenerContext, requester: string): Promise<string[]> {
-  if (slack.approvers === undefined) return [];
+  if (slack.approvers === undefined) {
+    return slack.isSlackSimulated ? fetchDemoApprovers(slack, requester) : [];
+  }
 
   const { users, groups } = slack.approvers;
   const candidates = users.filter((id) => id !== requester);
@@ -26,6 +28,16 @@ export async function fetchDefaultApprovers(slack: ListenerContext, requester: s
   // Too few users would be rejected on submission, whereas an empty field notifies the groups.
   if (groups.length > 0 && eligible.length < slack.requiredApprovals) return [];
   return eligible;
+}
+
+/** Picks the first channel members who can approve, because a newcomer does not know the simulated team. */
+async function fetchDemoApprovers(slack: ListenerContext, requester: string): Promise<string[]> {
+  const approvers: string[] = [];
+  for (const id of await fetchChannelMembers(slack.clients.interactive, slack.channel)) {
+    if (approvers.length >= slack.requiredApprovals) break;
+    if (id !== requester && (await slack.users.checkRole(id, 'approver')) === undefined) approvers.push(id);
+  }
+  return approvers;
 }
 
 /**

@@ -18,7 +18,7 @@ import {
   buildSections,
 } from '../../text/blocks.ts';
 import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
-import { escapeText, formatCode, SLACK_LIMITS } from '../../text/mrkdwn.ts';
+import { compact, escapeText, formatCode, SLACK_LIMITS } from '../../text/mrkdwn.ts';
 import {
   type FormModel,
   type FormValues,
@@ -73,19 +73,33 @@ function renderUndeletableHosts(form: FormModel): KnownBlock[] {
   if (entriesByAddress.size === 0) return [];
 
   const text = `Staying in OCP ${form.source.name}: ${joinItems([...entriesByAddress.values()])}`;
+  // A field in which hosts can be retained already has the warning in its hint.
+  if (canRetainHost(form)) return buildSections([text], { maxBlocks: 3 });
+
   const warning = formatDamageWarning(form, selectPlural(entriesByAddress.size, 'this host', 'these hosts'));
   return buildSections([text, warning], { maxBlocks: 3 });
 }
 
+/** Whether the form has a field in which the user may choose to retain a host. */
+function canRetainHost(form: FormModel): boolean {
+  const hosts = listDeletableHosts(form);
+  if (form.takeoverRequirements === undefined) return hosts.length > 0 && hosts.length <= MAX_LISTED_HOSTS;
+  return hosts.length <= SLACK_LIMITS.checkboxOptions && hosts.some(isOffline);
+}
+
 /** Gives OCP's warning about a host that stays in the source ("Migrate a cluster"). */
 function formatDamageWarning(form: FormModel, hosts: string): string {
-  const clusters = selectPlural(listFormClusters(form).length, 'the one that moves', 'those that move');
+  const clusters = selectPlural(
+    listFormClusters(form).length,
+    'the cluster that moves',
+    'the clusters that move',
+  );
   return `Do not deploy another cluster on ${hosts}, which could damage ${clusters} out.`;
 }
 
 /** Advises a user who may choose to retain a host. */
 function formatRetentionAdvice(form: FormModel): string {
-  return `Deleting all hosts is recommended. ${formatDamageWarning(form, 'a host that you keep')}`;
+  return `Deleting the hosts is recommended. ${formatDamageWarning(form, 'a host that stays')}`;
 }
 
 /** Names the hosts that are deleted only once an OBProxy has left them. */
@@ -98,7 +112,7 @@ function renderVacatedHosts(form: FormModel): KnownBlock[] {
 
     const hostNames = vacated.map((host) => formatHostName(host, deleted));
     lines.push(
-      `Of these, Moveout deletes the following only once OBProxy ${formatCode(name)} has moved out: ${formatNames(hostNames, MAX_NAMED_HOSTS)}`,
+      `Of these, Moveout deletes the following only once OBProxy ${formatCode(name)} has moved out: ${formatNames(hostNames)}`,
     );
   }
   return buildSections(lines, { maxBlocks: 3 });
@@ -137,8 +151,6 @@ function formatRetention(
 
 /** Slack limits a view to 250 kB. */
 const MAX_LISTED_HOSTS = 1_000;
-/** The most hosts that are named in a sentence. The rest are counted. */
-const MAX_NAMED_HOSTS = 100;
 
 /** Renders the hosts that may be deleted. The more there are, the less the form shows of each. */
 function renderDeletableHosts(form: FormModel): KnownBlock[] {
@@ -169,11 +181,13 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
     return [buildSection(countText), buildInput(field, select)];
   }
 
-  // With a target, the hosts are only named.
+  // With a target, the first hosts are only named. The card's Details has them all.
   const names = hosts
     .filter(({ address }) => !retainedAddresses.includes(address))
     .map((host) => formatHostName(host, hosts));
-  return buildSections([countText, formatNames(names, MAX_NAMED_HOSTS)], { maxBlocks: 4 });
+  const reason = formatDeletionReason(form.takeoverRequirements.ocp, hosts);
+  const warning = retainedAddresses.length > 0 && formatDamageWarning(form, 'an offline host that stays');
+  return buildSections(compact([countText, formatNames(names), reason, warning]), { maxBlocks: 2 });
 }
 
 /** Renders a checkbox for each host. A checked host is deleted. */
@@ -206,10 +220,14 @@ function formatCheckboxHint(form: FormModel, hosts: readonly Host[]): string {
     return `${effect} ${formatRetentionAdvice(form)}`;
   }
 
-  const required = hosts.some(isOffline) ? 'All online hosts' : 'All hosts';
-  const clusters = selectPlural(listFormClusters(form).length, 'cluster', 'clusters');
-  const hint = `${required} must stay checked, so that OCP ${takeoverRequirements.ocp} can take the ${clusters} over. ${effect}`;
-  return hosts.some(isOffline) ? `${hint} ${formatRetentionAdvice(form)}` : hint;
+  const hint = `${effect} ${formatDeletionReason(takeoverRequirements.ocp, hosts)}`;
+  return canRetainHost(form) ? `${hint} ${formatRetentionAdvice(form)}` : hint;
+}
+
+/** Says why a request with a target must delete its hosts, and how to retain one nonetheless. */
+function formatDeletionReason(target: string, hosts: readonly Host[]): string {
+  const required = hosts.some(isOffline) ? 'online hosts' : 'hosts';
+  return `OCP ${target} can take a cluster over only after its ${required} are deleted. To keep one, choose "None" as the target OCP.`;
 }
 
 /** Builds a host's option, without repeating the address if the OCP uses it as the name. */
@@ -245,7 +263,7 @@ function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
  * OceanBase requires the hosts to be deleted before another OCP takes their cluster over.
  */
 export function validateHosts(state: ViewState, form: FormModel): string | undefined {
-  const { takeoverRequirements, source } = form;
+  const { takeoverRequirements } = form;
   if (takeoverRequirements === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;
 
   const retained = parseRetainedHosts(state, form);
@@ -254,5 +272,5 @@ export function validateHosts(state: ViewState, form: FormModel): string | undef
   );
   if (!retainsOnlineHost) return undefined;
 
-  return `Select every host that is online. OCP ${takeoverRequirements.ocp} can take a cluster over only after its hosts are deleted from OCP ${source.name}'s inventory.`;
+  return `Select every host that is online. ${formatDeletionReason(takeoverRequirements.ocp, listDeletableHosts(form))}`;
 }

@@ -55,7 +55,9 @@ function formatPasswordHint(prompt: PasswordPrompt, { ocp, passwords }: Takeover
   if (prompt !== firstOfItsKind) return undefined;
 
   return compact([
-    `OCP ${ocp} ${isRequired ? 'needs' : 'probably needs'} it for the takeover.`,
+    isRequired
+      ? `OCP ${ocp} needs it for the takeover.`
+      : 'Enter it for a cluster that runs OceanBase 4.0 or later, or has an OBProxy, even one that has moved out.',
     account === 'proxyro@sys' && 'Changing this password can cut off OBProxies.',
   ]).join(' ');
 }
@@ -111,7 +113,6 @@ export const NO_PROXY_FIELD: FormField = {
     const field = {
       id: NO_PROXY_BLOCK_ID,
       label: 'If you leave the proxyro@sys password empty',
-      hint: 'A takeover without it might reset it, which would cut off any OBProxy, even one that has already moved out.',
       optional: true,
     };
     const subject =
@@ -128,7 +129,7 @@ export const NO_PROXY_FIELD: FormField = {
     const isConfirmed = getSelectedValues(state, NO_PROXY_BLOCK_ID).length > 0;
     if (isConfirmed || clustersWithoutProxyro.length === 0) return undefined;
 
-    return `Enter the proxyro@sys password of ${joinItems(clustersWithoutProxyro, MAX_CLUSTERS_WITH_OWN_PASSWORDS)}, or check this box if no OBProxy needs it.`;
+    return `Enter the proxyro@sys password of ${joinItems(clustersWithoutProxyro)}, or check this box if no OBProxy needs it.`;
   },
 };
 

@@ -64,7 +64,10 @@ function renderCredentialInput(prompts: TakeoverPrompts): KnownBlock {
     actionId: getHostActionId(CREDENTIAL_BLOCK_ID, prompts),
     label: `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocpName}`,
   };
-  if (credentials.length > 0) return buildSelect(field, toResourceOptions(credentials), earlierId);
+  if (credentials.length > 0) {
+    const selectedId = credentials.length === 1 ? credentials[0]?.id : earlierId;
+    return buildSelect(field, toResourceOptions(credentials), selectedId);
+  }
 
   const hint = `OCP ${ocpName} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
   return buildTextInput({ ...field, hint, initialValue: earlierId?.toString() });

@@ -16,10 +16,11 @@ function formatIntro(migrations: FormModel['migrations']): string[] {
 }
 
 describe("the form's introduction", () => {
-  it('begins by calling an ordinary cluster ready', () => {
+  it('names both OCPs, but does not call a cluster ready before the target has checked it', () => {
     const [verdict] = formatIntro([[primary]]);
 
-    expect(verdict).toContain('ready');
+    expect(verdict).toContain('from OCP hz to OCP sh');
+    expect(verdict).not.toContain('ready');
   });
 
   it.each([
