@@ -25,7 +25,7 @@ export interface ConsoleAction {
 export interface PanelFailure {
   /** The ID of the action that injects it, `<kind>/<OCP>`, or that undoes it, `undo-<kind>/<OCP>`. */
   readonly id: string;
-  readonly kind: 'fail-host' | 'block-icmp' | 'stop-ocp';
+  readonly kind: 'fail-host' | 'block-icmp' | 'add-broken-credential' | 'stop-ocp';
   readonly isActive: boolean;
 }
 

@@ -109,6 +109,8 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
   it(`practice mode migrates ${clusterCount} clusters without changing a real OCP when ${incidents}`, {
     timeout: 600_000,
   }, async () => {
+    // The copies must accept even an SSH credential that the real hosts would reject.
+    for (const { local } of realOcps) await local.setBehavior({ listsBrokenCredential: true });
     const initialStates = realOcps.map(({ local }) => local.state());
     const { ada, grace, controls } = harness;
 

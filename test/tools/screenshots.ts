@@ -66,7 +66,6 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
     await page.goto(`${url}?as=U0ADA`);
     await ada.runCommand('/moveout payments');
     const form = page.getByRole('dialog');
-    await form.locator('select', { hasText: 'ops-ssh' }).selectOption({ label: 'ops-ssh' });
     await form.getByLabel('Reason').fill(REASON);
     // The tip belongs to the demo, not to Moveout's form.
     await form.locator('.form-tip').evaluate((tip) => tip.remove());

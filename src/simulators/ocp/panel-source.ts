@@ -35,8 +35,14 @@ interface DescribedOcp {
 const FAILURE_FLAGS: readonly (readonly [PanelFailure['kind'], keyof SimulatorBehavior])[] = [
   ['fail-host', 'losesHost'],
   ['block-icmp', 'checksClocks'],
+  ['add-broken-credential', 'listsBrokenCredential'],
   ['stop-ocp', 'isOff'],
 ];
+
+/** Lists the failures that would have an effect. In practice mode, every SSH credential works. */
+function listFailureFlags({ takesAnyLogin }: SimulatorBehavior): typeof FAILURE_FLAGS {
+  return FAILURE_FLAGS.filter(([kind]) => kind !== 'add-broken-credential' || !takesAnyLogin);
+}
 
 export function createPanelFactory(
   mode: OcpPanelSnapshot['mode'],
@@ -71,7 +77,7 @@ async function inspectOcps(described: readonly DescribedOcp[], tracker: FollowUp
       return { id, kind, subjects };
     });
   const offerFailures = (ocp: OcpBackend): PanelFailure[] =>
-    FAILURE_FLAGS.map(([kind, flag]) => {
+    listFailureFlags(ocp.state().behavior).map(([kind, flag]) => {
       const isActive = ocp.state().behavior[flag];
       const id = `${isActive ? 'undo-' : ''}${kind}/${ocp.name}`;
       handlers.set(id, () => ocp.setBehavior({ [flag]: !isActive }));

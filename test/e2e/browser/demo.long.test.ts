@@ -64,11 +64,7 @@ describe('the demo', () => {
     await press(welcome.getByRole('button', { name: 'Run /moveout payments' }));
     await dialog.getByText(key).waitFor();
     await type(/^Encryption key/, key);
-    await tabTo(dialog.locator('select', { hasText: 'ops-ssh' }));
-    await page.keyboard.type('ops-ssh');
     await type(/^Reason/, 'Trying it out');
-    await press(dialog.locator('.picker summary'));
-    await press(dialog.getByLabel('Grace Hopper'), 'Space');
     await type(/to confirm/, 'move out');
     await page.keyboard.press('Enter');
     await welcome.waitFor({ state: 'detached' });
@@ -95,7 +91,7 @@ describe('the demo', () => {
     // The panel follows the cluster to the target, and announces both operations to a screen reader.
     await locateCluster(page, 'OCP sh', 'payments:1001').getByText('Running').waitFor();
     expect((await announcements.jsonValue()).join(' ')).toMatch(/OCP hz: Moving out.*OCP sh: Taking over/);
-    await page.getByRole('button', { name: 'Summary' }).waitFor();
+    await page.getByRole('main').getByRole('button', { name: 'Summary' }).waitFor();
 
     // Its backup strategy was recreated, so it is listed once and needs no action.
     const rows = locatePanel(page).getByRole('listitem').filter({ hasText: 'payments' });

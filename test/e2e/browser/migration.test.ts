@@ -41,11 +41,6 @@ test('completes a migration that is requested and approved on a phone, after a w
   await dialog.getByRole('textbox', { name: 'proxyro@sys' }).fill('example-sys');
   await getInput(FIELDS.key).fill(ENCRYPTION_KEY);
   await getInput(FIELDS.reason).fill('It moves to the new OCP');
-  await dialog
-    .getByRole('group', { name: getLabel(FIELDS.approvers) })
-    .locator('summary')
-    .click();
-  await dialog.getByLabel('Grace Hopper').check();
   await getInput(FIELDS.phrase).fill('move out');
   await submitButton.click();
 
@@ -66,9 +61,9 @@ test('completes a migration that is requested and approved on a phone, after a w
   const confirmation = await waitForConfirmation(app.grace, 'approve');
   await dialog.getByRole('button', { name: confirmation.view.submit ?? '' }).click();
 
-  // The request completes, and the page shows the final card's title.
+  // The request completes, and its thread, which the approval has opened, shows the final card's title.
   const finishedCard = await waitForCardAction(app.ada, 'summary', card);
   expect((await app.getStatus(card)).phase).toBe('completed');
   const [title = ''] = getMessageText(finishedCard).replaceAll('*', '').split('\n');
-  await page.getByText(title).first().waitFor();
+  await page.getByRole('complementary', { name: 'Thread' }).getByText(title).first().waitFor();
 });

@@ -1,7 +1,7 @@
 /** Follows the README's quick start with the built program. CI also runs this on Windows and macOS. */
 import { describe, expect, it } from 'vitest';
 import { SEVERITY_ICONS } from '../../../src/slack/text/icons.ts';
-import { fillRequestForm, openForm, submitMigrationForm } from '../../support/app/app-harness.ts';
+import { openForm, submitMigrationForm } from '../../support/app/app-harness.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';
 import { clickCardAction, openCardModal, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
@@ -28,9 +28,11 @@ describe('the quick start', () => {
 
     // Ada requests the migration. Neither the form nor the card may scare a newcomer with a warning.
     const form = await openForm(ada, 'payments');
-    await fillRequestForm(form, { key: 'Demo-Key-2026' });
+    // The SSH credential and the approver are preselected.
+    await form.type(FIELDS.key, 'Demo-Key-2026');
+    await form.type(FIELDS.reason, 'Trying it out');
+    await form.type(FIELDS.phrase, 'move out');
     expect(form.text()).not.toContain(SEVERITY_ICONS.warning);
-    await form.select(FIELDS.credential, /^ops-ssh$/);
     await form.submit();
 
     const card = await waitForCardAction(ada, 'approve', 'payments');
@@ -47,6 +49,18 @@ describe('the quick start', () => {
     const managers = ocps.filter(({ clusters }) => clusters.some(({ key }) => key === 'payments:1001'));
     expect(managers).toMatchObject([{ name: 'sh', clusters: [{ status: 'RUNNING' }] }]);
     expect(demo.stderr()).toBe('');
+  });
+
+  it('offers the broken SSH credential only after the user has asked for that failure', async () => {
+    const { ada, controls } = await startDemo();
+    const ordinaryForm = await openForm(ada, 'payments');
+    expect(ordinaryForm.listOptionValues(FIELDS.credential)).toHaveLength(1);
+    await ordinaryForm.close();
+
+    await controls.runConsoleActions('add-broken-credential/sh');
+
+    const form = await openForm(ada, 'payments');
+    expect(form.listOptionValues(FIELDS.credential)).toHaveLength(2);
   });
 
   it('stalls the takeover of payments while OCP sh cannot ping its hosts, and completes it on a retry afterward', async () => {

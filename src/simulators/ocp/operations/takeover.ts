@@ -25,6 +25,11 @@ export const SSH_CREDENTIALS = [
   { id: 17, name: 'old-ssh', targetType: 'HOST' },
 ] as const;
 
+/** Lists the working SSH credential, and the broken one if a user has asked for that failure. */
+export function listSshCredentials({ behavior }: OcpSimulatorState) {
+  return behavior.listsBrokenCredential ? SSH_CREDENTIALS : [SSH_CREDENTIALS[0]];
+}
+
 /**
  * Builds the response to a precheck. Throws `OcpError` if OCP cannot connect to the cluster or already has
  * it.

@@ -3,6 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import { filterObjects, isObject } from '../shared/json.ts';
 import type { JsonObject } from '../shared/protocol.ts';
 import { buildStateValues, listOptions } from '../shared/state-values.ts';
+import { rememberApprovalThread } from './approval-thread.ts';
 import { ConfirmDialog } from './dialog.tsx';
 import { SlackText, toPlainText } from './mrkdwn.tsx';
 import { usePage } from './state.ts';
@@ -44,7 +45,8 @@ const CONTROLS: Readonly<Record<string, FunctionComponent<ControlProps>>> = {
 
 /** An interactive element. It saves its value, and sends its action to the bot after any confirmation. */
 export function BlockElement({ surface, block, definition, attributes }: BlockElementProps) {
-  const { me } = usePage().workspace;
+  const page = usePage();
+  const { me } = page.workspace;
   const [isBusy, setBusy] = useState(false);
   const [pending, setPending] = useState<{ confirm: JsonObject; click: object }>();
   const { type, confirm } = definition;
@@ -56,6 +58,7 @@ export function BlockElement({ surface, block, definition, attributes }: BlockEl
 
   const dispatch = async (click: object) => {
     setBusy(true);
+    rememberApprovalThread(definition, page);
     await surface.send('click', click);
     setBusy(false);
   };

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ViewSnapshot, ViewSubmitResult } from '../shared/protocol.ts';
+import { openApprovalThread } from './approval-thread.ts';
 import { Blocks } from './blocks.tsx';
 import { Dialog } from './dialog.tsx';
 import { Notice } from './notice.tsx';
@@ -28,6 +29,7 @@ export function Modal({ view }: { view: ViewSnapshot }) {
     const result = await surface.send('submit', { ...request, values: surface.values });
     setErrors(result.errors);
     if (!result.ok || Object.keys(result.errors ?? {}).length > 0) setSubmittedHash(undefined);
+    else openApprovalThread(view);
   };
   return (
     <Dialog title={view.title} onCancel={close}>

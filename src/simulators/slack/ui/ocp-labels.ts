@@ -76,6 +76,11 @@ export function describeFailure({ kind }: PanelFailure, ocp: string): { label: s
       return { label: 'Fail a Host', effect: `A host will fail during the next task in OCP ${ocp}.` };
     case 'block-icmp':
       return { label: 'Block ICMP', effect: `ICMP is blocked, so OCP ${ocp} cannot add new hosts.` };
+    case 'add-broken-credential':
+      return {
+        label: 'Add Broken Credential',
+        effect: `OCP ${ocp} offers the SSH credential old-ssh, which no host accepts.`,
+      };
     case 'stop-ocp':
       return { label: 'Stop OCP', effect: `OCP ${ocp} is stopped.` };
   }

@@ -12,11 +12,10 @@ import { fetchPageState, PageContext, type PageState, parseRoute } from './state
 import { useSurface } from './surface.ts';
 import { TopBar } from './top-bar.tsx';
 
-const route = parseRoute(location.search);
-
 function Page() {
   const { state, error } = useLiveState();
   if (!state) return <StatusBanner text={error} />;
+  const { route } = state;
   const { bot, bot_connected: isConnected, home, views } = state.workspace;
   const warning = isConnected
     ? undefined
@@ -68,7 +67,7 @@ function useLiveState() {
       while (isStale) {
         isStale = false;
         try {
-          setState(await fetchPageState(route));
+          setState(await fetchPageState(parseRoute(location.search)));
           setError(undefined);
         } catch (cause) {
           setError(cause instanceof Error ? cause.message : String(cause));
@@ -78,12 +77,18 @@ function useLiveState() {
     };
     const events = new EventSource('/local/events');
     for (const type of ['open', 'message', 'error']) events.addEventListener(type, () => void refresh());
-    return () => events.close();
+    const followRoute = () => void refresh();
+    addEventListener('popstate', followRoute);
+    return () => {
+      events.close();
+      removeEventListener('popstate', followRoute);
+    };
   }, []);
   return { state, error };
 }
 
 render(<Page />, document.body);
-if (route.app === 'home' && route.as !== undefined) {
-  void postAction('open-app', { as: route.as, tab: 'home' });
+const initialRoute = parseRoute(location.search);
+if (initialRoute.app === 'home' && initialRoute.as !== undefined) {
+  void postAction('open-app', { as: initialRoute.as, tab: 'home' });
 }

@@ -10,12 +10,12 @@ interface WelcomeFacts {
   readonly approver: UserSnapshot;
 }
 
-interface FormAdviceProps extends WelcomeFacts {
+interface FormAdviceProps {
+  readonly panel: OcpPanelSnapshot;
   readonly asksForKey: boolean;
 }
 
 const EXAMPLE_KEY = 'Demo-Key-2026';
-const EXAMPLE_SSH_CREDENTIAL = 'ops-ssh';
 const LAST_FIELDS = 'Give any reason, and type "move out" in the last field.';
 
 /** Formats the label of the link that switches to another user. */
@@ -54,14 +54,20 @@ export function Welcome({ panel, approver }: WelcomeFacts) {
         <li>
           <strong>Fill in the form</strong>
           <p>
-            <FormAdvice panel={panel} approver={approver} asksForKey={panel.mode === 'example'} />
+            <FormAdvice panel={panel} asksForKey={panel.mode === 'example'} />
           </p>
         </li>
         <li>
           <strong>Approve it</strong>
           <p>
-            Click "{formatSwitchLabel(approver)}" at the top, approve the request, and watch the cluster move
-            in the OCP panel.
+            Click "{formatSwitchLabel(approver)}" at the top, and approve the request. Its thread opens and
+            shows each step.
+          </p>
+        </li>
+        <li>
+          <strong>Check the result</strong>
+          <p>
+            Click "View Task" on the card. Then type "/moveout status" and "/moveout list" in the channel.
           </p>
         </li>
       </ol>
@@ -79,12 +85,12 @@ export function FormTip({ blocks }: { blocks: readonly JsonObject[] }) {
   return (
     <p class="form-tip">
       <strong>Tip: </strong>
-      <FormAdvice {...welcome} asksForKey={asksForKey} />
+      <FormAdvice panel={welcome.panel} asksForKey={asksForKey} />
     </p>
   );
 }
 
-function FormAdvice({ panel, approver, asksForKey }: FormAdviceProps) {
+function FormAdvice({ panel, asksForKey }: FormAdviceProps) {
   return (
     <>
       {panel.mode === 'practice' && 'Any password is accepted. '}
@@ -93,8 +99,7 @@ function FormAdvice({ panel, approver, asksForKey }: FormAdviceProps) {
           Use <code>{EXAMPLE_KEY}</code> as the encryption key.{' '}
         </>
       )}
-      {panel.mode !== 'practice' && `Select "${EXAMPLE_SSH_CREDENTIAL}" as the SSH credential. `}
-      Choose {approver.real_name} as the approver. {LAST_FIELDS}
+      {LAST_FIELDS}
     </>
   );
 }
@@ -102,5 +107,5 @@ function FormAdvice({ panel, approver, asksForKey }: FormAdviceProps) {
 function formatIntroduction({ mode }: OcpPanelSnapshot): string {
   return mode === 'practice'
     ? 'You are working on copies of your OCPs, in a simulated Slack. Your real OCPs are only read, so no real cluster is changed.'
-    : 'Moveout migrates OceanBase clusters from one OceanBase Cloud Platform (OCP) to another. Everything here is simulated, so nothing can break.';
+    : 'Moveout moves OceanBase clusters out of an OceanBase Cloud Platform (OCP), and can have another OCP take them over. Everything here is simulated, so nothing can break.';
 }
