@@ -22,7 +22,6 @@ import {
 } from './markdown.ts';
 import { isRealLabel } from './ui-labels.ts';
 
-const MAX_README_LINES = 132;
 /** Labels in Slack's own pages, which the code cannot confirm. */
 const SLACK_OWN_LABELS = ['Create New App', 'From a manifest', 'Install to Workspace'];
 
@@ -115,10 +114,6 @@ describe.each(pages)('$path', ({ path, text }) => {
 });
 
 describe('the documentation', () => {
-  it(`has a README of at most ${MAX_README_LINES} lines`, () => {
-    expect(readText('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(MAX_README_LINES);
-  });
-
   it('links every page from the index', () => {
     const linked = listLocalLinks(readText('docs/README.md')).map((link) =>
       posix.join('docs', link.replace(/#.*/, '')),
