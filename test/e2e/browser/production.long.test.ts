@@ -45,8 +45,6 @@ async function openFormForAllClusters(page: Page): Promise<void> {
 async function requestApproval(page: Page, app: AppHarness): Promise<MessageSnapshot> {
   await locateField(page, FIELDS.key).getByRole('textbox').fill(ENCRYPTION_KEY);
   await locateField(page, FIELDS.reason).getByRole('textbox').fill('They move to the new OCP');
-  await locateField(page, FIELDS.approvers).locator('summary').click();
-  await locateField(page, FIELDS.approvers).getByLabel('Grace Hopper').check();
   await locateField(page, FIELDS.phrase).getByRole('textbox').fill('move out');
   await submitDialog(page);
   const card = await waitForCardAction(app.ada, 'approve', 'clusters');
@@ -65,7 +63,7 @@ async function clickAndConfirm(
 ): Promise<void> {
   await waitForCardAction(app.grace, action, card, PATIENT);
   const name = formatActionLabel(action, await app.getStatus(card));
-  await page.locator(`[data-ts="${card.ts}"]`).getByRole('button', { name }).click();
+  await page.locator(`main [data-ts="${card.ts}"]`).getByRole('button', { name }).click();
   await submitDialog(page);
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
@@ -87,7 +85,7 @@ async function confirmProxyInDialog(
   proxy: string,
 ): Promise<void> {
   const name = formatActionLabel('close-follow-ups', await app.getStatus(card));
-  await page.locator(`[data-ts="${card.ts}"]`).getByRole('button', { name }).click();
+  await page.locator(`main [data-ts="${card.ts}"]`).getByRole('button', { name }).click();
   await locateField(page, FIELDS.followUpKinds).getByLabel(FOLLOW_UP_TITLES['obproxy-move']).check();
   if ((await listProxiesWithFollowUps(app, card)).length > 1) {
     await locateField(page, FIELDS.followUpProxies).locator('summary').click();
