@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { PHASE_ICONS } from '../../src/slack/text/icons.ts';
-import { FOLLOW_UPS_CLOSED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import {
   type AppHarness,
   captureEphemeralReply,
@@ -58,7 +57,6 @@ async function submitKinds(modal: ModalDriver, ...kinds: string[]) {
   await modal.submit();
 }
 
-const waitUntilClosed = (modal: ModalDriver) => modal.waitFor(() => modal.text().includes(FOLLOW_UPS_CLOSED));
 const offersClosing = ({ blocks }: Pick<MessageSnapshot, 'blocks'>) =>
   listActionIds(blocks).includes(BUTTONS.closeFollowUps);
 
@@ -82,7 +80,7 @@ describe('Close Follow-Ups', () => {
     expect(modal.listOptionValues(FIELDS.followUpKinds)).toEqual(['credential-import', 'backup-check']);
 
     await submitKinds(modal, 'backup-check', 'credential-import');
-    await (await waitUntilClosed(modal)).close();
+    await modal.waitUntilClosed();
 
     // The request is archived. A new status has no button, and that of the earlier status is denied.
     await expect.poll(() => readdir(join(app.dataDir, 'active'))).toEqual([]);

@@ -77,7 +77,7 @@ describe('a request for 40 clusters', () => {
     await confirmCredentialImport(ada, card);
     await confirmFollowUps(ada, card, 'backup-check');
     const summary = await openCardModal(ada, finishedCard, 'summary');
-    expect(summary.text()).toContain('60 schedules recreated');
+    expect(summary.text()).toContain('60 backup strategies recreated');
     await summary.close();
 
     // Only the OBProxies are left. The source cannot be shut down until Ada has confirmed the last one.

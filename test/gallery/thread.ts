@@ -1,5 +1,6 @@
 /** Threads, alerts and direct messages. */
 
+import assert from 'node:assert';
 import { buildSections } from '../../src/slack/text/blocks.ts';
 import {
   formatAlert,
@@ -103,6 +104,8 @@ const threads = await Promise.all(
     .map(renderThread),
 );
 const stalled = buildExample('problem-task-failed').view;
+const [stall] = stalled.status.problems;
+assert(stall);
 const pausedProxyWait = buildExample('obproxy-wait-paused').view;
 const { proxies } = pausedProxyWait.status;
 const { spec } = buildExample('running').request;
@@ -118,8 +121,7 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     'a finished OBProxy move-out': formatFinishedMoveOut(proxies, pausedProxyWait).text,
     'a withdrawn OBProxy move-out': formatWithdrawnMoveOut(proxies).text,
     'the withdrawal of an OBProxy move-out': formatWithdrawal(proxies, pausedProxyWait).text,
-    'a closed alert': formatClosedAlert(formatAlertSummary(stalled, stalled.status.problems[0]), 'resolved')
-      .text,
+    'a closed alert': renderReply(formatClosedAlert(formatAlertSummary(stalled, stall), 'resolved')),
     'a click on an earlier alert': formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n'),
     'a reply that is too long': renderReply({
       text: `${'集'.repeat(999)}\n`.repeat(9),

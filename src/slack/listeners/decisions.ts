@@ -33,7 +33,6 @@ import {
 } from '../views/modals/confirmation.ts';
 import {
   CLUSTERS_BLOCK_ID,
-  FOLLOW_UPS_CLOSED,
   hasProxyChoice,
   KINDS_BLOCK_ID,
   NO_PROXY_SELECTED,
@@ -118,8 +117,7 @@ export async function prepareClosing(
       return rejectInputs({ [REASON_BLOCK_ID]: OVERRIDE_REASON_REQUIRED });
     }
 
-    const denial = await recordDecision(slack, { ...decision, followUps, reason });
-    return denial ?? { text: FOLLOW_UPS_CLOSED };
+    return recordDecision(slack, { ...decision, followUps, reason });
   });
 }
 

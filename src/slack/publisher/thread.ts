@@ -1,6 +1,7 @@
 /** Makes a thread match its plan. Each message is posted before the cursor records it, so a crash loses none. */
 
 import type { Cursor } from '../../ports/storage.ts';
+import { formatChecklistReference } from '../text/follow-ups.ts';
 import { formatClosedAlert } from '../views/thread/alerts.ts';
 import type { Reply } from '../views/thread/reply.ts';
 import type { AlertUpdate } from './alert-lifecycle.ts';
@@ -19,6 +20,8 @@ export interface Thread {
   post(reply: Reply): Promise<string | undefined>;
   /** Edits a reply unless it is up to date. */
   edit(ts: string, reply: Reply): Promise<EditResult>;
+  /** Fetches a reply's permalink; `undefined` if Slack gives none. */
+  fetchLink(ts: string): Promise<string | undefined>;
 }
 
 /** Posts and edits the planned messages in order. It stops at the first failure, so none overtakes another. */
@@ -31,8 +34,17 @@ export async function syncThread(thread: Thread, plan: readonly PlannedMessage[]
 }
 
 async function postOnce(thread: Thread, { reply, cursor }: TimelineEntry): Promise<void> {
-  if (reply !== undefined) await thread.post(reply);
+  if (reply !== undefined) await thread.post(await appendChecklistLink(thread, reply));
   await thread.save(cursor);
+}
+
+/** The plan cannot hold this link, because the checklist may have been posted only a moment ago. */
+async function appendChecklistLink(thread: Thread, reply: Reply): Promise<Reply> {
+  const checklistTs = thread.getCursor().messages?.checklist;
+  if (!reply.linksToChecklist || checklistTs === undefined) return reply;
+
+  const url = await thread.fetchLink(checklistTs);
+  return { ...reply, text: `${reply.text}\n${formatChecklistReference(url)}` };
 }
 
 /** Edits a message, or posts it if it is new, deleted or locked. */
@@ -97,6 +109,7 @@ export async function collectPosts(
       return undefined;
     },
     edit: async () => 'locked',
+    fetchLink: async () => undefined,
   };
 
   const postedMessages = plan.filter(({ kind }) => kind !== 'current');

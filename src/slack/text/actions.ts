@@ -145,9 +145,16 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   'close-follow-ups': {
     label: 'Close Follow-Ups',
     report({ followUps = [], detail }, status) {
-      const items = groupBy(followUps, ({ kind }) => kind).map(
+      const kinds = groupBy(followUps, ({ kind }) => kind).map((group) => ({
+        title: `"${FOLLOW_UP_TITLES[group[0].kind]}"`,
+        names: formatAffected(group, status) || 'this request',
+      }));
+      const items = groupBy(kinds, ({ names }) => names).map(
         (group) =>
-          `"${FOLLOW_UP_TITLES[group[0].kind]}" for ${formatAffected(group, status) || 'this request'}`,
+          `${joinItems(
+            group.map(({ title }) => title),
+            group.length,
+          )} for ${group[0].names}`,
       );
       return `closed ${items.join('; ')}.${detail ? ` Reason: ${escapeText(detail, 500)}` : ''}`;
     },

@@ -45,6 +45,12 @@ function formatNote(cluster: ClusterStatus, names: string, view: RequestView): s
     // If no cluster was migrated, the headline says so, and a note could only add a reason.
     const isNoneMigrated = status.clusters.every((other) => other.phase === 'not-migrated');
     if (isNoneMigrated && reason === undefined) return undefined;
+
+    // The names are needed only to tell different reasons apart.
+    const isReasonShared = status.clusters.every(
+      (other) => formatFailure(other.reason) === formatFailure(reason),
+    );
+    if (isNoneMigrated && isReasonShared) return formatFailure(reason);
     return compact([`Not migrated: ${names}.`, formatFailure(reason)]).join(' ');
   }
 
@@ -61,7 +67,7 @@ function formatNote(cluster: ClusterStatus, names: string, view: RequestView): s
 }
 
 /** Says that an aborted move-out has left a cluster stuck in its source; `undefined` if it has not. */
-export function formatAbortedMoveOut({ reason }: ClusterStatus): string | undefined {
+function formatAbortedMoveOut({ reason }: ClusterStatus): string | undefined {
   return reason?.cause?.code === 'move-out-aborted' ? formatFailure(reason) : undefined;
 }
 

@@ -1,6 +1,9 @@
-/** What the demo adds to instructions that are written for a real OCP console. */
+/** What the demo says about follow-ups that are written for a real OCP console. */
 
+import { uniq } from 'es-toolkit';
 import type { FollowUpKind } from '../../domain/events/follow-up-ref.ts';
+import { FOLLOW_UP_TITLES } from './follow-up-names.ts';
+import { joinItems } from './lists.ts';
 import type { ViewContext } from './view-context.ts';
 
 /** The follow-ups for which the demo's OCP panel has no button. */
@@ -13,9 +16,12 @@ const CONFIRM_ONLY_KINDS: readonly FollowUpKind[] = [
   'credential-import',
 ];
 
-/** Adds a note to a follow-up's instructions if users of the demo cannot carry them out. */
-export function appendDemoNote(instructions: string, kind: FollowUpKind, { isDemo }: ViewContext): string {
-  if (!isDemo || !CONFIRM_ONLY_KINDS.includes(kind)) return instructions;
+/** Names those of these follow-ups that users of the demo cannot carry out; `undefined` if there are none. */
+export function formatDemoNote(kinds: readonly FollowUpKind[], { isDemo }: ViewContext): string | undefined {
+  const titles = uniq(kinds)
+    .filter((kind) => CONFIRM_ONLY_KINDS.includes(kind))
+    .map((kind) => `"${FOLLOW_UP_TITLES[kind]}"`);
+  if (!isDemo || titles.length === 0) return undefined;
 
-  return `${instructions} _The demo only needs this confirmed._`;
+  return `_The demo only needs ${joinItems(titles)} confirmed._`;
 }

@@ -8,7 +8,6 @@ import type { TakeoverParams } from '../../../src/domain/observation/precheck.ts
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
 import { FOLLOW_UP_TITLES } from '../../../src/slack/text/follow-up-names.ts';
-import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
 import type { AppHarness } from '../../support/app/app-harness.ts';
 import { startApp, writeInventory } from '../../support/app/test-app.ts';
 import { test } from '../../support/browser/browser-test.ts';
@@ -92,9 +91,6 @@ async function confirmProxyInDialog(
     await locateField(page, FIELDS.followUpProxies).getByLabel(proxy).check();
   }
   await submitDialog(page);
-
-  await page.getByRole('dialog').getByText(FOLLOW_UPS_CLOSED).waitFor();
-  await page.keyboard.press('Escape');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
 

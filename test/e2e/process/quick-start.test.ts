@@ -42,7 +42,7 @@ describe('the quick start', () => {
     await clickCardAction(grace, card, 'approve');
     const finishedCard = await waitForCardAction(ada, 'summary', card);
     const followUps = await openCardModal(grace, finishedCard, 'close-follow-ups');
-    expect(followUps.text().match(/The demo only needs/g)).toHaveLength(2);
+    expect(followUps.text().match(/The demo only needs/g)).toHaveLength(1);
 
     // Only OCP sh lists the cluster now, and the terminal shows no warning either.
     const { ocps } = await controls.fetchOcpPanel();

@@ -2,7 +2,6 @@
 import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
 import { type CardAction, parseButtonValue, toCardActionId } from '../../../src/slack/ids.ts';
-import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
 import type { WaitOptions } from '../system/wait-until.ts';
 import { getMessageText } from './block-text.ts';
 import { listButtons } from './button-finder.ts';
@@ -141,8 +140,7 @@ export async function confirmFollowUps(
     await modal.check(FIELDS.followUpProxies, proxy);
   }
   await modal.submit();
-  await modal.waitFor(() => modal.text().includes(FOLLOW_UPS_CLOSED));
-  await modal.close();
+  await modal.waitUntilClosed();
 }
 
 /** Clicks an action that the user may not perform, and returns the text of the denial. */

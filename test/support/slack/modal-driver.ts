@@ -89,6 +89,13 @@ export class ModalDriver {
     );
   }
 
+  /** Waits until a submission has closed the modal. A slow one leaves a notice instead, which this closes. */
+  async waitUntilClosed(): Promise<void> {
+    if (!(await this.refresh())) return;
+    await this.waitForText(/✓/);
+    await this.close();
+  }
+
   /** Waits until the modal's text matches. Use it for names and counts, not for sentences. */
   waitForText(pattern: RegExp, waitOptions?: WaitOptions): Promise<this> {
     return this.waitFor(() => pattern.test(this.text()), waitOptions);

@@ -69,6 +69,10 @@ export class MemoryThread implements Thread {
     return this.editResult;
   }
 
+  async fetchLink(ts: string): Promise<string> {
+    return `https://slack.example/reply/${ts}`;
+  }
+
   /** Brings the thread up to date, and resolves to the texts with which new replies were posted. */
   async sync(snapshot: RequestSnapshot): Promise<string[]> {
     const { events } = snapshot;

@@ -3,9 +3,15 @@
 import { uniqBy } from 'es-toolkit';
 import type { RequestSpec } from '../../../domain/events/events.ts';
 import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
-import { formatBackupForecast } from '../../text/backups.ts';
+import { formatFirstBackups, formatStrategyPlan } from '../../text/backups.ts';
 import { formatTime } from '../../text/dates.ts';
-import { formatImpact, formatProxyPlan, formatStart } from '../../text/facts.ts';
+import {
+  formatExpectedDuration,
+  formatImpact,
+  formatProxyOrders,
+  formatSharedProxyWarning,
+  formatStart,
+} from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatCount, joinItems, selectPlural } from '../../text/lists.ts';
 import { compact, escapeText, formatCode, formatMention } from '../../text/mrkdwn.ts';
@@ -19,7 +25,11 @@ const MAX_REASON_LENGTH = 150;
 /** Describes a request that awaits approval: why it was made, when it starts, and what it will do. */
 export function describeApproval(view: RequestView): CardBody {
   const { spec, status } = view;
-  const warnings = formatWarnings(view);
+  const warnings = compact([
+    ...formatWarnings(view),
+    formatSharedProxyWarning(spec),
+    formatFirstBackups(spec),
+  ]);
   const start =
     status.startsAt === undefined
       ? formatStart(view, 'As soon as approved', 'After the approval')
@@ -29,17 +39,18 @@ export function describeApproval(view: RequestView): CardBody {
     subtitle: `> ${escapeText(spec.reason, MAX_REASON_LENGTH)}`,
     // A phone stacks fields and gives each label its own line, so these facts are lines.
     lines: [
-      warnings.length === 0 ? '✓ The checks have passed.' : '✓ The checks have passed, with warnings.',
+      ...warnings,
+      warnings.length === 0 && '✓ The checks have passed.',
       `*Requested by:* ${formatMention(spec.requester)}`,
       `*Starts:* ${start}`,
+      status.clusters.length > 1 && formatExpectedDuration(view),
       status.clusters.length > 1 && formatMigrationOrder(view),
       `*Impact:* ${formatImpact(spec)}`,
       formatHostCounts(spec),
-      formatProxyPlan(spec),
-      ...formatBackupForecast(spec),
+      ...formatProxyOrders(spec),
+      formatStrategyPlan(spec),
       formatUpcomingPause(view),
       ...formatSkippedClusters(spec),
-      ...warnings,
     ],
   };
 }

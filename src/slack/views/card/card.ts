@@ -38,12 +38,12 @@ import {
   formatStepProgress,
   hasSeveralMigrations,
 } from '../../text/progress-line.ts';
-import { formatMoveOutRequest } from '../../text/proxies.ts';
+import { formatMoveOutRequest, formatProxyWarnings } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import { describeApproval } from './approval.ts';
 import { renderCardButtons } from './buttons.ts';
 import type { CardBody, CardField } from './card-body.ts';
-import { formatOpenNotes, formatTasks, formatTopFollowUps } from './notes.ts';
+import { formatOpenNotes, formatTasks, formatTopFollowUps, isUrgentCard } from './notes.ts';
 
 /** What a card depends on besides its request. */
 export interface CardOptions {
@@ -84,11 +84,13 @@ function describeRequest(view: RequestView): CardBody {
   const { status } = view;
   if (status.endedAt !== undefined && findHeadlineProblem(status) === undefined) return describeEnded(view);
 
-  // Applications depend on the OBProxies, so their follow-ups are above the buttons, whatever else the card says.
+  // Applications depend on the OBProxies, so their warnings are above the buttons, whatever else the card says.
   const followUps = status.followUps.filter((followUp) => !isAboutProxy(followUp));
   return {
     ...describeMigrations({ ...view, status: { ...status, followUps } }),
-    remarks: formatTasks(view, status.followUps.filter(isAboutProxy)),
+    remarks: isUrgentCard(status)
+      ? formatProxyWarnings(view)
+      : formatTasks(view, status.followUps.filter(isAboutProxy)),
   };
 }
 
@@ -112,13 +114,14 @@ function describeMigrations(view: RequestView): CardBody {
 function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
+  const followUps = isUrgentCard(status) ? listUrgentFollowUps(status) : listPlacementFollowUps(status);
   return {
     fields: listFacts(describeProblemClusters(problem, status)),
     lines: [`*Problem:* ${text.problem}`, text.nextStep],
     notes: [
       hasSeveralMigrations(status) && formatProgressLine(view),
-      formatManualOwner(listMisplacedClusters(status), view),
-      ...formatTasks(view, listPlacementFollowUps(status)),
+      formatManualOwner(listMisplacedClusters({ ...status, followUps }), view),
+      ...formatTasks(view, followUps),
       ...formatOpenNotes(view),
     ],
   };

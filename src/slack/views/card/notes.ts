@@ -2,7 +2,11 @@
 
 import type { Problem } from '../../../domain/status/problem.ts';
 import { isAboutProxy } from '../../../domain/status/proxy-status.ts';
-import { findHeadlineProblem, getProblemSeverity } from '../../../domain/status/severity.ts';
+import {
+  findHeadlineProblem,
+  getProblemSeverity,
+  listUrgentFollowUps,
+} from '../../../domain/status/severity.ts';
 import {
   listMigrationClusters,
   listMisplacedClusters,
@@ -12,6 +16,7 @@ import {
 } from '../../../domain/status/status.ts';
 import { formatClosure, formatClusterNotes } from '../../text/cluster-notes.ts';
 import {
+  formatChecklistReference,
   formatFollowUpBriefs,
   formatFollowUpItem,
   formatFollowUpSteps,
@@ -24,7 +29,13 @@ import { formatClusters } from '../../text/lists.ts';
 import type { TextParts } from '../../text/mrkdwn.ts';
 import { formatUpcomingPause } from '../../text/pause.ts';
 import { formatProblem } from '../../text/problems.ts';
+import { formatProxyWarnings } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
+
+/** Whether a card shows only the urgent matter and the OBProxy warnings, because its reader has been paged. */
+export function isUrgentCard({ severity, unapprovedResults }: RequestStatus): boolean {
+  return severity === 'critical' || unapprovedResults.length > 0;
+}
 
 /** Formats what an open request has to say about anything other than its headline. */
 export function formatOpenNotes(view: RequestView): TextParts {
@@ -76,6 +87,19 @@ export function formatTopFollowUps(
 ): TextParts {
   const { status } = view;
 
+  // The instructions are usually left to the checklist. But someone who is paged opens the card, which must
+  // then say what to do.
+  if (isUrgentCard(status)) {
+    const critical = listUrgentFollowUps(status);
+    const urgent = critical.length > 0 ? critical : status.unapprovedResults;
+    const shown = groupFollowUps(urgent).slice(0, MAX_CARD_FOLLOW_UPS).flat();
+    return [
+      ...format(view, shown),
+      ...formatProxyWarnings(view),
+      shown.length < status.followUps.length && 'The thread lists all follow-ups.',
+    ];
+  }
+
   // While a cluster is not in the right OCP, or not only there, the routine follow-ups are left out.
   const hasMisplacedCluster = listPlacementFollowUps(status).length > 0;
   const candidates = hasMisplacedCluster ? listPressingFollowUps(status) : status.followUps;
@@ -85,13 +109,6 @@ export function formatTopFollowUps(
     .filter(([followUp], index) => index < MAX_CARD_FOLLOW_UPS || isAboutProxy(followUp))
     .flat();
 
-  // The instructions are usually left to the checklist. But someone who is paged opens the card, which must
-  // then say what to do.
-  const isPaging = status.severity === 'critical' || status.unapprovedResults.length > 0;
-  if (needsChecklist(status) && !isPaging) return formatFollowUpBriefs(view, shown);
-
-  return [
-    ...format(view, shown),
-    shown.length < status.followUps.length && 'The thread lists all follow-ups.',
-  ];
+  if (!needsChecklist(status)) return format(view, shown);
+  return [...formatFollowUpBriefs(view, shown), shown.length > 0 && formatChecklistReference()];
 }

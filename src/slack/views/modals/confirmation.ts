@@ -5,6 +5,7 @@ import { uniq } from 'es-toolkit';
 import type { ActionKind } from '../../../domain/events/events.ts';
 import { choosesDestination } from '../../../domain/migration/migration.ts';
 import { listRivalOcps } from '../../../domain/status/recovery-status.ts';
+import { listUrgentFollowUps } from '../../../domain/status/severity.ts';
 import {
   type ClusterStatus,
   findActiveStall,
@@ -15,13 +16,14 @@ import {
 import { formatBackupForecast } from '../../text/backups.ts';
 import { buildCheckbox, buildSections, buildTextInput } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
+import { formatDemoNote } from '../../text/demo-notes.ts';
 import { formatExpectedDuration, formatImpact, formatProxyPlan, formatStart } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
-import { formatChecklistLines, formatFollowUpParagraph } from '../../text/follow-ups.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from '../../text/lists.ts';
 import { compact, escapeText, formatMention, type TextParts } from '../../text/mrkdwn.ts';
+import { DELETE_WARNING } from '../../text/next-step.ts';
 import { CANARY_NOTICE } from '../../text/pause.ts';
-import { formatRestartWarning } from '../../text/proxies.ts';
+import { formatProxyWarnings, formatRestartWarning } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import {
   describeHandOff,
@@ -115,7 +117,7 @@ const DESCRIPTIONS: Readonly<
   resume: describeResume,
   cancel: describeCancellation,
   'hand-off': describeHandOff,
-  'close-follow-ups': (view) => [formatChecklistLines(view, formatFollowUpParagraph).join('\n').trimStart()],
+  'close-follow-ups': describeClosing,
 };
 
 /** Warns that OCPs without a clear answer may manage the clusters, and says what to make sure of before continuing. */
@@ -213,5 +215,15 @@ function describeCancellation({ status }: RequestView): TextParts {
     `${formatStaying(listWaitingClusters(status), status.source)} To migrate later, you need a new request.`,
     active.length > 0 &&
       `This does not stop the migration of ${formatClusters(active)}, which has already started.`,
+  ];
+}
+
+/** Gives only the warnings of Close Follow-Ups, because its checkboxes describe the follow-ups. */
+function describeClosing(view: RequestView): TextParts {
+  const kinds = view.status.followUps.map(({ kind }) => kind);
+  return [
+    listUrgentFollowUps(view.status).length > 0 && DELETE_WARNING,
+    ...formatProxyWarnings(view),
+    formatDemoNote(kinds, view),
   ];
 }

@@ -10,6 +10,8 @@ export interface Reply {
   readonly topic?: ReplyTopic;
   /** The ID of the request whose summary has whatever does not fit in the reply. */
   readonly summaryId?: string;
+  /** Whether it ends with a link to the checklist, if the thread has one. */
+  readonly linksToChecklist?: boolean;
   /** Whether it also appears in the channel. */
   readonly isBroadcast?: boolean;
   /** Set for an alert, which has buttons and is kept up to date. Without a problem, it is about the pause. */

@@ -138,9 +138,9 @@ describe('a reminder', () => {
                1 min => ❌ @operators @admin`,
     },
     {
-      title: "is due 15 minutes after the alert about a stall, not after the watchdog's earlier one",
+      title: "is due 15 minutes after the alert about another OCP, not after the watchdog's earlier one",
       script: `move out, watchdog starts, 3 min => 🚨 @operators #channel
-               10 min, sh down => 🚨 @operators
+               10 min, hz down => 🚨 @operators
                14 min => nothing
                1 min => 🚨 @operators @admin`,
     },
@@ -214,7 +214,7 @@ describe('an all-clear', () => {
       title: "ends both the watchdog's alert and the stall that followed it",
       script: `move out, watchdog starts, 3 min => 🚨 @operators #channel
                1 min => nothing
-               sh down => 🚨 @operators
+               sh down => nothing
                problem clears, 2 min => nothing
                takeover runs => nothing
                1 min => ✅ @operators`,

@@ -17,7 +17,7 @@
  * - `urgent` or `routine`: whether the messages jump the queue.
  * - `again in 3 s`, `never again` or `failure`: when the publisher wants to run next, or that it has thrown.
  *
- * A run sends what is due in this order: the card, alerts, events, progress, the result, the checklist, and the daily
+ * A run sends what is due in this order: the card, alerts, events, progress, the checklist, the result, and the daily
  * reminder. A failed call ends the run, unless it only reveals a deleted or locked message. An alert mentions the
  * requester, and then whoever has approved. The administrators follow in a reminder and for an internal error, but
  * not in the first alert about a blocked or stalled migration.
@@ -85,6 +85,7 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
     );
   const client = new WebClient('xoxb-test');
   vi.spyOn(client.users, 'info').mockRejectedValue(new Error('Slack is slow.'));
+  vi.spyOn(client.chat, 'getPermalink').mockResolvedValue({ ok: true });
   vi.spyOn(client.conversations, 'open').mockResolvedValue({ ok: true });
   vi.spyOn(client.chat, 'postMessage').mockImplementation(async (args) => ({
     ok: true,

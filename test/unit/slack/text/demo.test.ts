@@ -1,6 +1,6 @@
 /** The demo leaves out what its users cannot act on. Real OCPs keep all of it. */
 import { describe, expect, it } from 'vitest';
-import { appendDemoNote } from '../../../../src/slack/text/demo-notes.ts';
+import { formatDemoNote } from '../../../../src/slack/text/demo-notes.ts';
 import { formatExpectedDuration } from '../../../../src/slack/text/facts.ts';
 import { formatWarnings } from '../../../../src/slack/text/findings.ts';
 import { formatProgressLine } from '../../../../src/slack/text/progress-line.ts';
@@ -44,16 +44,14 @@ describe('the demo', () => {
 
 describe("the demo's note that a follow-up only needs to be confirmed", () => {
   it('is added to the credential import, which users of the demo cannot carry out', () => {
-    expect(appendDemoNote('Do it.', 'credential-import', { ...view, isDemo: true })).toMatch(
-      /^Do it\. .*demo/,
-    );
+    expect(formatDemoNote(['credential-import'], { ...view, isDemo: true })).toMatch(/demo/);
   });
 
   it('is not added for real OCPs', () => {
-    expect(appendDemoNote('Do it.', 'credential-import', { ...view, isDemo: false })).toBe('Do it.');
+    expect(formatDemoNote(['credential-import'], { ...view, isDemo: false })).toBeUndefined();
   });
 
   it("is not added to backups that are off, which users can fix in the demo's OCP panel", () => {
-    expect(appendDemoNote('Do it.', 'backups-off', { ...view, isDemo: true })).toBe('Do it.');
+    expect(formatDemoNote(['backups-off'], { ...view, isDemo: true })).toBeUndefined();
   });
 });

@@ -69,6 +69,18 @@ describe("the instructions of an ended request's most urgent follow-up", () => {
 });
 
 describe('the card', () => {
+  it.each<ExampleName>(['obproxy-out-stalled', 'obproxy-out-overnight'])(
+    'of %s keeps the OBProxy warning but drops other follow-ups once it is critical',
+    (name) => {
+      const { view } = buildExample(name);
+
+      const card = JSON.stringify(renderCard({ ...view, status: { ...view.status, severity: 'critical' } }));
+
+      expect(card.match(/Do not restart/g)).toHaveLength(1);
+      expect(card).not.toContain('☐');
+    },
+  );
+
   // In each size, a takeover is running, so part of the work is done even for a single cluster.
   it.each<Size>(['single', 'pair', 'batch'])(
     'shows a partly filled progress bar while a request of the size %s is running',
