@@ -70,14 +70,22 @@ async function approveRequest(cluster: string): Promise<MessageSnapshot> {
 it('A checked host is deleted from the source OCP. An unchecked one stays (in a move-out without a target)', async () => {
   const form = await openMoveOutForm(ada, 'billing');
   await form.uncheck(FIELDS.hosts, /^billing-b1 /);
+  expect(form.text()).toContain('could damage');
   await fillRequestForm(form);
   await form.submit();
-  const card = await waitForCardAction(ada, 'close-follow-ups', await approveRequest('billing'));
+  const approvalCard = await approveRequest('billing');
+  const card = await waitForCardAction(ada, 'summary', approvalCard);
 
   // Only the unchecked host stays, and the thread's completed step names only the other two.
   expect(app.listHostNames('billing')).toEqual(['billing-b1']);
   const progress = await ada.waitForReply(card, /^(> )?✓ .*billing-a1.*billing-c1/m);
   expect(getMessageText(progress)).not.toMatch(/billing-a1.*billing-b1/);
+
+  // Like the form, the approval card, the final card and the result in the thread warn about that host.
+  const result = await ada.waitForReply(card, new RegExp(`^${PHASE_ICONS.completed} `));
+  for (const message of [approvalCard, card, result]) {
+    expect(getMessageText(message)).toMatch(/billing-b1.*Do not deploy another cluster.*could damage/);
+  }
 
   // The same holds if the hosts are deleted by a separate call. The hosts of this standby are named
   // orders-dr.

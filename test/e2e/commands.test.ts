@@ -24,8 +24,8 @@ const runSubcommand = (text: string) =>
   captureEphemeralReply(grace, () => grace.runCommand(`/moveout ${text}`));
 
 describe('/moveout', () => {
-  it('puts the unmanaged cluster before the request that awaits approval in `status`', async () => {
-    expect(await runSubcommand('status')).toMatch(/loyalty:1007.*payments:1001/s);
+  it('puts a successful move-out after the request that awaits approval in `status`', async () => {
+    expect(await runSubcommand('status')).toMatch(/payments:1001.*✅ loyalty:1007/s);
   });
 
   it('puts the unmanaged cluster first in `list`, and one that is not running before the running ones', async () => {

@@ -54,7 +54,7 @@ const OPEN_REQUESTS = [
   listed('problem-ocp-unreachable'),
 ];
 const LARGE_REQUESTS = listExamples(['large']).map(toListed);
-const NO_WORK: Overview = { progress: [], listings: [], requests: [] };
+const NO_WORK: Overview = { listings: [], requests: [] };
 
 const renderChecklist = (request: ListedRequest) => ({
   blocks: buildSections(formatChecklistLines(request), { maxBlocks: 20 }),

@@ -81,7 +81,7 @@ function renderJob(title: string, parts: readonly JobPart[], unrequested: readon
   const progress = countRetirementProgress('hz', stored, listings);
   const proxies = [{ name: 'obproxy_3', serves: unrequested.map(getClusterKey) }];
 
-  const overview = { progress: [progress], listings, requests };
+  const overview = { listings, requests };
   const home = {
     ...overview,
     approvableIds: requests.map(({ status }) => status.id),
@@ -138,17 +138,29 @@ export const LARGE_JOB_SAMPLES: readonly Sample[] = renderJob(
   buildClusters('x'.repeat(58), 60),
 );
 
+const PLAIN_MOVE_OUTS: readonly JobPart[] = [
+  { state: 'follow-up-unmanaged', prefix: 'billing', count: 1 },
+  { state: 'follow-up-unmanaged', prefix: 'shop', count: 9 },
+  { state: 'follow-up-backup-setup', prefix: 'crm', count: 2 },
+];
+
 const OUTAGE = 'OCP hz did not respond.';
 const DELAYED_REQUESTS = [buildExample('problem-ocp-unreachable')].map(toNumberedRequest);
 
 export const OVERVIEW_SAMPLES: readonly Sample[] = [
   ...renderJob('half done', HALF_DONE, buildClusters('crm', 2)),
   ...LARGE_JOB_SAMPLES.map((sample) => ({ ...sample, isLimitsOnly: true })),
+  {
+    name: 'status: plain move-outs',
+    content: renderStatusOverview({
+      listings: [],
+      requests: PLAIN_MOVE_OUTS.map(buildPart).map(toNumberedRequest),
+    }),
+  },
   { name: 'status hz: unreadable', content: renderMissingVerdict('hz', OUTAGE, DELAYED_REQUESTS) },
   {
     name: 'status: source unreadable',
     content: renderStatusOverview({
-      progress: [{ kind: 'unknown', ocp: 'hz' }],
       listings: [{ kind: 'unreadable', ocp: 'hz', failure: { message: OUTAGE } }],
       requests: DELAYED_REQUESTS,
     }),

@@ -17,6 +17,7 @@
 import { describe, expect, it } from 'vitest';
 import { CLUSTER_SCOPE } from '../../src/domain/backup/backup-scope.ts';
 import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
+import { getFollowUpSeverity } from '../../src/domain/status/severity.ts';
 import { patchData } from '../support/stories/ocp-variation.ts';
 import {
   runAfterMigration,
@@ -126,8 +127,8 @@ describe('a move-out without a target', () => {
       // Closing `unmanaged` confirms that an OCP unknown to Moveout has taken the clusters over.
       await closeWithoutReason(story, 'unmanaged', 'credential-import');
       await story.waitHours(2);
+      expect(getFollowUpSeverity(story.getStatus())).toBe('warning');
       expect(story.getStatus()).toMatchObject({
-        severity: 'warning',
         // Only `payments` had backups to lose. This follow-up is not routine, and so is a warning.
         followUps: [{ kind: 'backup-setup', cluster: 'payments:1001' }],
         unapprovedResults: [],

@@ -9,6 +9,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
+import { getFollowUpSeverity } from '../../src/domain/status/severity.ts';
 import { buildBatchInventory } from '../support/ocp/large-inventory.ts';
 import { UNTIL_REPAIRED } from '../support/stories/story.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
@@ -58,7 +59,7 @@ describe('the settings of the old strategies', () => {
       await trial.waitMinutes(1);
       // `backup-setup` asks for the lost backups, and is not routine.
       expect(trial.listFollowUps()).toEqual(['backup-setup', 'credential-import']);
-      expect(trial.getStatus().severity).toBe('warning');
+      expect(getFollowUpSeverity(trial.getStatus())).toBe('warning');
       expect(readChecklist(trial)).toContain('/obbackup/');
 
       // A request without follow-ups is archived by the next hourly check.

@@ -1,6 +1,5 @@
 /** Counts how many of an OCP's clusters have been migrated, across all requests. */
 
-import { uniq } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey, listManagedClusters, type OcpListing } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
@@ -9,7 +8,7 @@ import { looksLikeMetadataCluster } from '../cluster/metadata.ts';
 import { isAboutHandOff, isAboutLocation } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { hasSucceeded, isUnfinished } from '../migration/migration.ts';
-import { isSettled, type MigrationRequest } from '../request/request.ts';
+import type { MigrationRequest } from '../request/request.ts';
 import { isStaleRecord } from './stale-record.ts';
 
 /** How far the retirement of an OCP is, in clusters. It is unknown while that OCP cannot be read. */
@@ -63,15 +62,6 @@ export function countRetirementProgress(
 
   const done = departed.filter(({ hasArrived }) => hasArrived).length;
   return { kind: 'counted', ocp: ocpName, done, total: departed.length + movable.length };
-}
-
-/** Lists the sources of the requests that are open or have follow-ups, or else that of the last approved one. */
-export function listCurrentSources(requests: readonly MigrationRequest[]): string[] {
-  const unsettled = requests.filter((request) => !isSettled(request));
-  if (unsettled.length > 0) return uniq(unsettled.map(({ spec }) => spec.source));
-
-  const last = sortNewestFirst(requests).find(({ isApproved }) => isApproved);
-  return last === undefined ? [] : [last.spec.source];
 }
 
 /** Lists the clusters that a request has taken out of its source, or is going to. */

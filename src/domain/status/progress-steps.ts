@@ -175,7 +175,8 @@ function listSourceResults(migration: Migration): ProgressStepState[] {
   return [moveOut, { kind: 'host-deletion', isDone, hosts: deletedHosts }];
 }
 
-function listDeletedHostNames(migration: Migration): string[] {
+/** Lists the hosts that Moveout has seen gone from the source. */
+export function listDeletedHostNames(migration: Migration): string[] {
   const { clustersWithDeletedHosts, remainingHosts } = migration.history;
   const approvedHosts = clustersWithDeletedHosts.flatMap((key) =>
     listApprovedHosts(getClusterSpec(migration, key)),

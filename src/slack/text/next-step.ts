@@ -4,7 +4,7 @@ import { isAtDestination } from '../../domain/status/request-status.ts';
 import { type ClusterStatus, listClustersInPhase, type Severity } from '../../domain/status/status.ts';
 import { formatTimeAgo } from './dates.ts';
 import { formatOcpLink } from './links.ts';
-import { formatClusters } from './lists.ts';
+import { formatClusters, selectPlural } from './lists.ts';
 import { compact, type TextParts } from './mrkdwn.ts';
 import { formatUser, type RequestView, type ViewContext } from './view-context.ts';
 
@@ -17,6 +17,11 @@ export const OLD_RECORD_WARNING = "*Do not delete the old record: that can destr
 /** Replaces any advice to move out an OBProxy through which the source may reach its own data. */
 export const METADATA_PROXY_ADVICE =
   'Do not move the OBProxy out while that OCP reaches its data through it. Ask OceanBase support how to give the OCP a separate connection.';
+
+/** Gives OCP's warning about hosts that stay in the source ("Migrate a cluster"). `clusters` is mrkdwn. */
+export function formatDeploymentWarning(hostCount: number, clusters: string): string {
+  return `Do not deploy another cluster on ${selectPlural(hostCount, 'it', 'them')}, which could damage ${clusters}.`;
+}
 
 /** Formats what to do, after the one label that agrees with the icon of `severity`. Each step is a sentence. */
 export function formatNextStep(severity: Severity, steps: TextParts): string {

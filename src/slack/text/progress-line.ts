@@ -111,6 +111,8 @@ export function describeStep({ kind, hosts = [] }: ProgressStep, { status }: Req
   const source = `OCP ${status.source}`;
   const target = `OCP ${status.target}`;
   const deletion = `hosts from ${source}'s inventory (the servers keep running)`;
+  const { records = 'none' } = status.moveOutResult ?? {};
+  const departure = records === 'none' ? `Gone from ${source}'s cluster list` : `Moved out of ${source}`;
 
   const texts: Record<ProgressStep['kind'], StepTexts> = {
     preflight: ['Preflight checks passed', 'Running preflight checks', 'Run preflight checks'],
@@ -119,7 +121,7 @@ export function describeStep({ kind, hosts = [] }: ProgressStep, { status }: Req
       'Sending the credential file to the requester',
       'Send the credential file to the requester',
     ],
-    'move-out': [`Gone from ${source}'s cluster list`, `Moving out of ${source}`, `Move out of ${source}`],
+    'move-out': [departure, `Moving out of ${source}`, `Move out of ${source}`],
     'host-deletion': [
       `Hosts deleted from ${source}'s inventory: ${formatNames(hosts)}`,
       `Deleting ${deletion}`,

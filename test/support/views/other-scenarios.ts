@@ -222,6 +222,22 @@ export const OTHER_SCENARIOS = {
     steps: (builder) =>
       blockOnOtherTask(builder).nextMigration().stall({ reason: 'unreachable', failure: TARGET_TIMEOUT }),
   },
+  'moved-out-with-undeleted-host': {
+    spec: NO_TARGET_SPEC,
+    steps: (builder) =>
+      builder
+        .approve()
+        .moveOut({ deletesHosts: false })
+        .record({
+          type: 'hosts-deleted',
+          clusters: builder.clusterKeys,
+          remainingHosts: builder.hostNames.slice(-1),
+        })
+        .check({ ocps: [] })
+        .end('moved-out')
+        .nextMigration()
+        .migrateRest(),
+  },
   'hosts-retained': {
     spec: NO_TARGET_SPEC,
     steps: (builder) =>

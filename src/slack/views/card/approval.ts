@@ -1,6 +1,7 @@
 /** The card of a request that awaits approval. */
 
 import { uniqBy } from 'es-toolkit';
+import type { HostRef } from '../../../domain/cluster/cluster-spec.ts';
 import type { RequestSpec } from '../../../domain/events/events.ts';
 import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
 import { formatFirstBackups, formatStrategyPlan } from '../../text/backups.ts';
@@ -14,6 +15,7 @@ import {
 } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatCount, joinItems, selectPlural } from '../../text/lists.ts';
+import { formatHostWarning } from '../../text/move-out.ts';
 import { compact, escapeText, formatCode, formatMention } from '../../text/mrkdwn.ts';
 import { formatUpcomingPause } from '../../text/pause.ts';
 import type { RequestView } from '../../text/view-context.ts';
@@ -27,6 +29,7 @@ export function describeApproval(view: RequestView): CardBody {
   const { spec, status } = view;
   const warnings = compact([
     ...formatWarnings(view),
+    formatRetainedHostWarning(view),
     formatSharedProxyWarning(spec),
     formatFirstBackups(spec),
   ]);
@@ -55,21 +58,23 @@ export function describeApproval(view: RequestView): CardBody {
   };
 }
 
-/** Counts the hosts that are deleted and those that stay, each once even if clusters share it. Details has their names. */
-function formatHostCounts({ migrations, source }: RequestSpec): string {
-  const countHosts = (list: 'hostsToDelete' | 'retainedHosts') =>
-    uniqBy(
-      migrations.flat().flatMap((cluster) => cluster[list]),
-      ({ id }) => id,
-    ).length;
-  const deleted = countHosts('hostsToDelete');
-  const retained = countHosts('retainedHosts');
+/** Lists each host once, even if clusters share it. */
+function listHosts({ migrations }: RequestSpec, list: 'hostsToDelete' | 'retainedHosts'): HostRef[] {
+  const hosts = migrations.flat().flatMap((cluster) => cluster[list]);
+  return uniqBy(hosts, ({ id }) => id);
+}
 
+function formatRetainedHostWarning(view: RequestView): string | undefined {
+  const hosts = listHosts(view.spec, 'retainedHosts');
+  return formatHostWarning(view, hosts, `will stay in OCP ${view.spec.source}`);
+}
+
+/** Counts the hosts that are deleted. Details has their names. */
+function formatHostCounts(spec: RequestSpec): string {
+  const deleted = listHosts(spec, 'hostsToDelete').length;
   return compact([
-    `*Hosts:* Moveout deletes ${deleted === 0 ? 'no hosts' : formatCount(deleted, 'host')} from OCP ${source}'s inventory.`,
+    `*Hosts:* Moveout deletes ${deleted === 0 ? 'no hosts' : formatCount(deleted, 'host')} from OCP ${spec.source}'s inventory.`,
     deleted > 0 && selectPlural(deleted, 'The server keeps running.', 'The servers keep running.'),
-    retained > 0 &&
-      `${formatCount(retained, 'host')} ${selectPlural(retained, 'stays', 'stay')} in OCP ${source}.`,
   ]).join(' ');
 }
 

@@ -28,6 +28,7 @@ import { formatFollowUpSteps, MAX_CARD_FOLLOW_UPS } from '../../text/follow-ups.
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon } from '../../text/icons.ts';
 import { formatCount, joinItems } from '../../text/lists.ts';
+import { formatLeftHosts, formatMoveOutSteps, formatSourceChanges } from '../../text/move-out.ts';
 import { buildMrkdwn, compact, escapeText, formatMention, toNotificationText } from '../../text/mrkdwn.ts';
 import { formatManualOwner } from '../../text/next-step.ts';
 import { formatPauseText } from '../../text/pause.ts';
@@ -190,8 +191,10 @@ function describeEnded(view: RequestView): CardBody {
   const overrides = view.status.decisions.filter(({ followUps, detail }) => followUps && detail);
 
   return {
-    ...describeOpenWork(view),
+    subtitle: formatSourceChanges(view.status),
+    ...(view.status.moveOutResult?.isSuccess ? { lines: formatMoveOutSteps(view) } : describeOpenWork(view)),
     remarks: [
+      ...formatLeftHosts(view),
       ...overrides.slice(-MAX_CARD_FOLLOW_UPS).map((decision) => formatDecision(decision, view)),
       ...formatClusterNotes(view),
       formatClosure(view),

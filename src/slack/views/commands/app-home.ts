@@ -4,7 +4,13 @@ import { buildButtonRow, buildSection } from '../../text/blocks.ts';
 import { SKIPPED_RECORDS_WARNING } from './commands.ts';
 import { buildHistoryEntry } from './history.ts';
 import { collectOpenWork, renderAttention, renderRoutineWork } from './open-work.ts';
-import { type GroupLimit, type Overview, renderGroup, renderHeader, renderProgress } from './overview.ts';
+import {
+  type GroupLimit,
+  type Overview,
+  renderGroup,
+  renderHeader,
+  renderUnreadableOcps,
+} from './overview.ts';
 import type { ListedRequest } from './request-list.ts';
 import { NOTHING_OPEN_MESSAGE, STATUS_TITLE } from './status-overview.ts';
 
@@ -23,11 +29,11 @@ export interface HomeContent extends Overview {
   readonly hasSkippedRecords?: boolean;
 }
 
-/** Renders App Home: the progress, what needs attention, and then the rest. */
+/** Renders App Home: what needs attention, and then the rest. */
 export function renderHome(content: HomeContent, newRequestButton: Button): HomeView {
   const blocks: KnownBlock[] = [renderHeader(STATUS_TITLE)];
   if (content.hasSkippedRecords) blocks.push(buildSection(SKIPPED_RECORDS_WARNING));
-  blocks.push(...renderProgress(content), ...buildButtonRow([newRequestButton]));
+  blocks.push(...renderUnreadableOcps(content), ...buildButtonRow([newRequestButton]));
   if (content.requests.length === 0) blocks.push(buildSection(NOTHING_OPEN_MESSAGE));
 
   const work = collectOpenWork(content.requests, content.approvableIds);

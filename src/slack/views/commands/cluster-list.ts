@@ -8,26 +8,37 @@ import {
   listManagedClusters,
   type OcpListing,
 } from '../../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../../domain/cluster/cluster-spec.ts';
+import { isSameCluster } from '../../../domain/cluster/identity.ts';
 import { looksLikeMetadataCluster } from '../../../domain/cluster/metadata.ts';
-import { isUnmanaged, listClustersInPhase } from '../../../domain/status/status.ts';
+import { findClusterByName } from '../../../domain/preflight/cluster-plan.ts';
+import { isRunningAsPlanned } from '../../../domain/status/severity.ts';
+import { isUnmanaged, listActiveClusters, listClustersInPhase } from '../../../domain/status/status.ts';
 import { groupBy } from '../../../lib/grouping.ts';
 import { sortBy } from '../../../lib/sorting.ts';
 import { naturalCollator } from '../../../lib/text.ts';
-import { buildSection, type MessageContent } from '../../text/blocks.ts';
-import { formatOcpConstant } from '../../text/facts.ts';
+import { buildContextBlock, buildSection, formatLink, type MessageContent } from '../../text/blocks.ts';
+import { formatClusterPhase, formatOcpConstant } from '../../text/facts.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
-import { formatCount } from '../../text/lists.ts';
+import { formatCount, joinItems, selectPlural } from '../../text/lists.ts';
 import { compact, formatCode } from '../../text/mrkdwn.ts';
-import { renderAttentionSummary } from './open-work.ts';
+import { renderCriticalLine } from './open-work.ts';
 import {
   type GroupLimit,
   type Overview,
   type OverviewEntry,
   renderGroup,
   renderHeader,
-  renderProgress,
+  renderUnreadableOcps,
 } from './overview.ts';
 import type { ListedRequest } from './request-list.ts';
+
+interface UnmanagedCluster {
+  readonly clusterSpec: ClusterSpec;
+  readonly request: ListedRequest;
+  /** What its request is doing, or has done, with it. */
+  readonly activity: string;
+}
 
 /** The OCPs share these characters equally. */
 const MAX_LIST_CHARACTERS = 7_000;
@@ -43,11 +54,24 @@ export function listMatchingClusters(listings: readonly OcpListing[], query: str
 /** Renders each OCP's clusters that match `query`. Without one, the clusters that no OCP manages come first. */
 export function renderClusterList(overview: Overview, query = ''): MessageContent {
   const { listings, requests } = overview;
-  const blocks = [renderHeader('Clusters'), ...renderProgress(overview), ...renderAttentionSummary(requests)];
-  if (query === '') blocks.push(...renderUnmanagedClusters(requests));
+  const blocks = [
+    renderHeader('Clusters'),
+    ...renderUnreadableOcps(overview),
+    ...renderCriticalLine(requests),
+  ];
+
+  // An OCP lists a cluster from the start of its takeover, but manages it only from the end.
+  const matching = listMatchingClusters(listings, query);
+  const unmanaged = query === '' ? listUnmanagedClusters(requests, matching) : [];
+  const managed = matching.filter(
+    (cluster) =>
+      hasStableStatus(cluster) ||
+      unmanaged.every(({ clusterSpec }) => isSameCluster(clusterSpec, cluster) === false),
+  );
+  blocks.push(...renderUnmanagedClusters(unmanaged));
 
   // Each OCP is one group, with an equal share of the message.
-  const groups = groupBy(listMatchingClusters(listings, query), ({ ocp }) => ocp);
+  const groups = groupBy(managed, ({ ocp }) => ocp);
   for (const clusters of groups) {
     const [{ ocp }] = clusters;
     blocks.push(
@@ -62,9 +86,15 @@ export function renderClusterList(overview: Overview, query = ''): MessageConten
   }
 
   // An OCP that could not be read may have clusters, so this is said only if all have responded.
-  if (groups.length === 0 && listings.every((listing) => listing.kind === 'readable')) {
+  if (matching.length === 0 && listings.every((listing) => listing.kind === 'readable')) {
     blocks.push(buildSection('No OCP lists any clusters.'));
   }
+
+  const shown = [
+    ...unmanaged.map(({ request }) => request),
+    ...managed.map((cluster) => findPendingRequest(cluster, requests)),
+  ];
+  blocks.push(...renderRequestLinks(requests.filter((request) => shown.includes(request))));
   return { text: 'Clusters by OCP', blocks };
 }
 
@@ -80,12 +110,33 @@ export function findPendingRequest(
   });
 }
 
-function renderUnmanagedClusters(requests: readonly ListedRequest[]): KnownBlock[] {
-  const entries = requests.flatMap((request) =>
-    request.status.clusters.filter(isUnmanaged).map(({ key }) => ({ line: formatCode(key), request })),
+/** Lists the requests' unmanaged clusters, except those whose takeover the newer `listed` shows as finished. */
+function listUnmanagedClusters(
+  requests: readonly ListedRequest[],
+  listed: readonly ClusterSummary[],
+): UnmanagedCluster[] {
+  const stable = listed.filter(hasStableStatus);
+  return requests.flatMap((request) =>
+    request.status.clusters.filter(isUnmanaged).flatMap((cluster) => {
+      const clusterSpec = findClusterByName(request.spec, cluster.key);
+      if (clusterSpec === undefined || stable.some((other) => isSameCluster(clusterSpec, other))) return [];
+      return { clusterSpec, request, activity: formatClusterPhase(cluster, request.status) };
+    }),
   );
+}
+
+function renderUnmanagedClusters(clusters: readonly UnmanagedCluster[]): KnownBlock[] {
+  const entries = clusters.map(({ clusterSpec, activity }) => ({
+    line: `${formatCode(getClusterKey(clusterSpec))} · ${activity}`,
+  }));
   const title = `Managed by no OCP · ${formatCount(entries.length, 'cluster')}`;
   return renderGroup({ title, entries, limit: UNMANAGED_LIMIT, isCompact: true });
+}
+
+function renderRequestLinks(requests: readonly ListedRequest[]): KnownBlock[] {
+  if (requests.length === 0) return [];
+  const links = requests.map(({ cardLink, status }) => formatLink(cardLink, status.id));
+  return [buildContextBlock(`${selectPlural(links.length, 'Request', 'Requests')}: ${joinItems(links)}`)];
 }
 
 function sortProblemsFirst(clusters: readonly ClusterSummary[]): ClusterSummary[] {
@@ -95,16 +146,23 @@ function sortProblemsFirst(clusters: readonly ClusterSummary[]): ClusterSummary[
 
 /** Builds a cluster's line. Most clusters are running primaries, so only the exceptions are labeled. */
 function buildClusterEntry(cluster: ClusterSummary, requests: readonly ListedRequest[]): OverviewEntry {
-  const name = formatCode(getClusterKey(cluster));
+  const key = getClusterKey(cluster);
+  const request = findPendingRequest(cluster, requests);
+  const isMovingAsPlanned =
+    !hasStableStatus(cluster) &&
+    requests.some(
+      ({ status }) =>
+        isRunningAsPlanned(status) && listActiveClusters(status).some((active) => active.key === key),
+    );
+  if (isMovingAsPlanned) return { line: `${formatCode(key)} · ${formatOcpConstant(cluster.status)}` };
+
   const parts = compact([
     cluster.status === 'RUNNING'
-      ? name
-      : `${SEVERITY_ICONS.warning} ${name} · ${formatOcpConstant(cluster.status)}`,
+      ? formatCode(key)
+      : `${SEVERITY_ICONS.warning} ${formatCode(key)} · ${formatOcpConstant(cluster.status)}`,
     cluster.type !== 'PRIMARY' && formatOcpConstant(cluster.type),
-    !hasStableStatus(cluster) && 'cannot be requested now',
-    looksLikeMetadataCluster(cluster) && "not counted, may store OCP's own data",
-    // The request's ID is not linked, because the URLs would leave room for only a fraction of the clusters.
-    findPendingRequest(cluster, requests)?.status.id,
+    request === undefined ? !hasStableStatus(cluster) && 'cannot be requested now' : 'requested',
+    looksLikeMetadataCluster(cluster) && "may store OCP's own data",
   ]);
   return { line: parts.join(' · ') };
 }

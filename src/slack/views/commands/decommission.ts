@@ -2,14 +2,16 @@
 
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import type { RetirementProgress } from '../../../domain/inventory/retirement-progress.ts';
 import { groupBy } from '../../../lib/grouping.ts';
-import { buildSection, type MessageContent } from '../../text/blocks.ts';
+import { buildSection, buildSections, type MessageContent } from '../../text/blocks.ts';
 import { formatStaleRecordAdvice } from '../../text/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
-import { formatNames, formatOcps, joinItems } from '../../text/lists.ts';
+import { formatCount, formatNames, formatOcps, joinItems } from '../../text/lists.ts';
 import { compact, formatCode, formatPlainName } from '../../text/mrkdwn.ts';
+import { formatProgressBar } from '../../text/progress-line.ts';
 import { collectOpenWork, renderAttention, renderRoutineWork } from './open-work.ts';
-import { type GroupLimit, renderGroup, renderHeader, renderProgress } from './overview.ts';
+import { type GroupLimit, renderGroup, renderHeader, renderUnreadableOcps } from './overview.ts';
 import { type DecommissionReport, listRemainingEntries } from './remaining-entries.ts';
 import type { ListedRequest } from './request-list.ts';
 
@@ -28,11 +30,12 @@ export function renderDecommissionReport(
   report: DecommissionReport,
   selectAllButton: Button,
 ): MessageContent {
-  const { ocp, progress, listings } = report;
+  const { ocp, progress } = report;
   const { icon, headline, detail } = describeVerdict(report);
   const blocks = [
     renderHeader(`Retiring OCP ${ocp}`),
-    ...renderProgress({ progress: [progress], listings }),
+    ...buildSections(compact([formatRetirementProgress(progress)]), { maxBlocks: 1 }),
+    ...renderUnreadableOcps(report),
     buildSection(`${icon} *${headline}*\n${detail}`.trim()),
   ];
 
@@ -72,6 +75,16 @@ export function renderMissingVerdict(
       ...renderRoutineWork(work),
     ],
   };
+}
+
+function formatRetirementProgress(progress: RetirementProgress): string | undefined {
+  if (progress.kind === 'unknown') {
+    return `Moveout cannot tell how many clusters are left in OCP ${progress.ocp}.`;
+  }
+
+  const { done, total, ocp } = progress;
+  if (total === 0) return undefined;
+  return `*${done} of ${formatCount(total, 'cluster')} migrated* from OCP ${ocp}\n${formatProgressBar(progress)}`;
 }
 
 /** Words the verdict. Only an OCP with nothing left and nothing in doubt gets the icon for success. */

@@ -12,6 +12,7 @@ import { buildButton, buildButtonRow, buildSections, formatLink } from '../../te
 import { formatTime } from '../../text/dates.ts';
 import { formatFollowUpItems, getFollowUpIcon } from '../../text/follow-ups.ts';
 import { formatFollowUpState } from '../../text/headline.ts';
+import { formatMoveOutSteps } from '../../text/move-out.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { formatManualOwner } from '../../text/next-step.ts';
 import type { ListedRequest } from './request-list.ts';
@@ -45,8 +46,9 @@ function formatEntry(request: ListedRequest): string[] {
   // The entry is only as fresh as its oldest check. Times in ISO 8601 sort as text.
   const clusters = listAffectedClusters(status, status.followUps);
   const [oldestCheck] = clusters.flatMap(({ checkedAt }) => checkedAt ?? []).sort();
+  const isSuccess = status.moveOutResult?.isSuccess;
   const heading = compact([
-    getFollowUpIcon(status),
+    !isSuccess && getFollowUpIcon(status),
     `*Follow-up: ${formatFollowUpState(worst, status)}*`,
     oldestCheck && `· Last checked ${formatTime(oldestCheck, request)}`,
     `· ${formatLink(cardLink, status.id)}`,
@@ -55,7 +57,7 @@ function formatEntry(request: ListedRequest): string[] {
   return compact([
     heading.join(' '),
     formatManualOwner(listMisplacedClusters(status), request),
-    ...formatFollowUpItems(request),
+    ...(isSuccess ? formatMoveOutSteps(request) : formatFollowUpItems(request)),
   ]);
 }
 

@@ -4,14 +4,14 @@ import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { findClusterByName } from '../../../domain/preflight/cluster-plan.ts';
 import { buildSection, type MessageContent } from '../../text/blocks.ts';
 import { compact, escapeText } from '../../text/mrkdwn.ts';
-import { renderAttentionSummary } from './open-work.ts';
+import { renderCriticalLine } from './open-work.ts';
 import {
   type GroupLimit,
   type Overview,
   type OverviewEntry,
   renderGroup,
   renderHeader,
-  renderProgress,
+  renderUnreadableOcps,
 } from './overview.ts';
 import { describeRequest, type ListedRequest } from './request-list.ts';
 
@@ -26,8 +26,8 @@ export function renderHistory(
 ): MessageContent {
   const blocks = [
     renderHeader('History'),
-    ...renderProgress(overview),
-    ...renderAttentionSummary(overview.requests),
+    ...renderUnreadableOcps(overview),
+    ...renderCriticalLine(overview.requests),
     ...renderGroup({
       title: 'Recently finished requests',
       hint: 'For a summary, run `/moveout history` with an ID.',

@@ -4,7 +4,12 @@ import type { Button, KnownBlock } from '@slack/types';
 import { partition } from 'es-toolkit';
 import type { ActionKind } from '../../../domain/events/events.ts';
 import { listProblemActions } from '../../../domain/status/advice.ts';
-import { findHeadlineProblem, getFollowUpSeverity, SEVERITY_RANK } from '../../../domain/status/severity.ts';
+import {
+  findHeadlineProblem,
+  getFollowUpSeverity,
+  isRunningAsPlanned,
+  SEVERITY_RANK,
+} from '../../../domain/status/severity.ts';
 import type { RequestStatus, Severity } from '../../../domain/status/status.ts';
 import { sortBy } from '../../../lib/sorting.ts';
 import { encodeButtonValue, toCardActionId } from '../../ids.ts';
@@ -12,10 +17,17 @@ import { formatActionLabel } from '../../text/actions.ts';
 import { buildButton, buildSection } from '../../text/blocks.ts';
 import { formatHeadlineNames, formatOverviewHeadline } from '../../text/headline.ts';
 import { getStatusIcon } from '../../text/icons.ts';
-import { formatCount, selectPlural } from '../../text/lists.ts';
+import { formatMoveOutSteps } from '../../text/move-out.ts';
 import { compact } from '../../text/mrkdwn.ts';
-import { formatProgressCount } from '../../text/progress-line.ts';
+import { formatProblem } from '../../text/problems.ts';
+import {
+  formatProgressBar,
+  formatProgressCount,
+  formatStepProgress,
+  hasSeveralMigrations,
+} from '../../text/progress-line.ts';
 import { buildChoreEntry, buildUrgentEntry, groupUrgentFollowUps } from './follow-up-entries.ts';
+import { renderCloseButton } from './follow-ups.ts';
 import { type GroupLimit, type OverviewEntry, renderGroup } from './overview.ts';
 import type { ListedRequest } from './request-list.ts';
 
@@ -69,8 +81,8 @@ export function collectOpenWork(
   const worstFirst = sortBy(requests, ({ status }) => SEVERITY_RANK[getFollowUpSeverity(status)]);
   return {
     attention: sortBy(attention, ({ severity }) => SEVERITY_RANK[severity]),
-    underWay: runningFirst.map(buildProgressEntry),
-    followUps: compact(worstFirst.map(buildChoreEntry)),
+    underWay: runningFirst.map(buildRequestEntry),
+    followUps: compact(worstFirst.map(buildFollowUpEntry)),
   };
 }
 
@@ -93,19 +105,25 @@ export function renderRoutineWork({ underWay, followUps }: OpenWork, limit = ROU
   ];
 }
 
-/** Names the most urgent item and counts the other requests that need attention, for a view that does not list them. */
-export function renderAttentionSummary(requests: readonly ListedRequest[]): KnownBlock[] {
-  const { attention } = collectOpenWork(requests);
-  const [worst] = attention;
-  if (worst === undefined) return [];
+/** Names the most urgent item if it is critical, for a view that does not list the open work. */
+export function renderCriticalLine(requests: readonly ListedRequest[]): KnownBlock[] {
+  const [worst] = collectOpenWork(requests).attention;
+  if (worst?.severity !== 'critical') return [];
 
-  const otherCount = new Set(attention.map(({ request }) => request)).size - 1;
-  const sentences = compact([
-    otherCount > 0 &&
-      `${formatCount(otherCount, 'more request')} ${selectPlural(otherCount, 'needs', 'need')} attention.`,
-    'Run `/moveout status` to see what to do.',
-  ]);
-  return [buildSection(compact([worst.line, worst.fallbackWarning, sentences.join(' ')]).join('\n'))];
+  const line = `${worst.line}. Run \`/moveout status\` to see what to do.`;
+  return [buildSection(compact([line, worst.fallbackWarning]).join('\n'))];
+}
+
+/** Builds the entry of the follow-ups that can wait. After a successful move-out, it says what the card says. */
+function buildFollowUpEntry(request: ListedRequest): OverviewEntry | undefined {
+  const { status } = request;
+  if (!status.moveOutResult?.isSuccess || status.followUps.length === 0) return buildChoreEntry(request);
+
+  return {
+    ...buildRequestEntry(request),
+    details: formatMoveOutSteps(request),
+    button: renderCloseButton(status),
+  };
 }
 
 function listUrgentEntries(request: ListedRequest): AttentionEntry[] {
@@ -115,14 +133,19 @@ function listUrgentEntries(request: ListedRequest): AttentionEntry[] {
   }));
 }
 
-/** Builds the entry of an open request: its headline, its other problems, and the button for the headline, if any. */
+/** Builds the entry of a request: its headline, its problems, its progress, and the button for the headline, if any. */
 function buildRequestEntry(request: ListedRequest): AttentionEntry {
   const { status } = request;
+  const button = renderActionButton(status);
+
+  // No one should retry without knowing what to fix first.
+  const problem = findHeadlineProblem(status);
+  const cause = button && problem && `*Problem:* ${formatProblem(problem, request).problem}`;
   return {
     line: `${getStatusIcon(status)} ${formatOverviewHeadline(request)}`,
-    details: compact([formatOtherProblems(status)]),
+    details: compact([cause, formatOtherProblems(status), formatProgress(request)]),
     request,
-    button: renderActionButton(status),
+    button,
     severity: status.severity,
   };
 }
@@ -139,11 +162,13 @@ function formatOtherProblems(status: RequestStatus): string | undefined {
   return `There is ${shownIndex === undefined ? 'a' : 'also a'} problem with the migration of ${formatHeadlineNames(clusters)}.`;
 }
 
-function buildProgressEntry(request: ListedRequest): OverviewEntry {
+/** Counts a started request's finished clusters, or shows the step of its only migration. */
+function formatProgress(request: ListedRequest): string | undefined {
   const { status } = request;
-  const entry = buildRequestEntry(request);
-  if (status.startedAt === undefined || status.progress.total === 1) return entry;
-  return { ...entry, line: `${entry.line} · ${formatProgressCount(status)}` };
+  if (status.startedAt === undefined) return undefined;
+  if (hasSeveralMigrations(status))
+    return `${formatProgressBar(status.progress)} ${formatProgressCount(status)}`;
+  return isRunningAsPlanned(status) ? formatStepProgress(request) : undefined;
 }
 
 /** Renders the button that acts on a request's headline; `undefined` if the request offers none. */

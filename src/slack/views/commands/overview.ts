@@ -2,7 +2,6 @@
 
 import type { Button, HeaderBlock, KnownBlock, SectionBlock } from '@slack/types';
 import type { OcpListing } from '../../../domain/cluster/cluster.ts';
-import type { RetirementProgress } from '../../../domain/inventory/retirement-progress.ts';
 import {
   buildContextBlock,
   buildSection,
@@ -11,15 +10,12 @@ import {
   MAX_MESSAGE_SECTIONS,
 } from '../../text/blocks.ts';
 import { formatUnreadableOcps } from '../../text/failures.ts';
-import { formatCount, joinItems } from '../../text/lists.ts';
+import { joinItems } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
-import { formatProgressBar } from '../../text/progress-line.ts';
 import type { ListedRequest } from './request-list.ts';
 
 /** Where the whole job stands. Every overview is rendered from this. */
 export interface Overview {
-  /** One count for each OCP that clusters are leaving. */
-  readonly progress: readonly RetirementProgress[];
   readonly listings: readonly OcpListing[];
   /** The requests that are open or have a follow-up, the oldest first. */
   readonly requests: readonly ListedRequest[];
@@ -62,23 +58,9 @@ export function renderHeader(title: string): HeaderBlock {
   return { type: 'header', text: { type: 'plain_text', text: title } };
 }
 
-/** Renders the progress bars, and names each OCP that cannot be read. */
-export function renderProgress({
-  progress,
-  listings,
-}: Pick<Overview, 'progress' | 'listings'>): KnownBlock[] {
-  const lines = compact([...progress.map(formatRetirementProgress), ...formatUnreadableOcps(listings)]);
-  return buildSections(lines, { maxBlocks: 1 });
-}
-
-function formatRetirementProgress(progress: RetirementProgress): string | undefined {
-  if (progress.kind === 'unknown') {
-    return `Moveout cannot tell how many clusters are left in OCP ${progress.ocp}.`;
-  }
-
-  const { done, total, ocp } = progress;
-  if (total === 0) return undefined;
-  return `*${done} of ${formatCount(total, 'cluster')} migrated* from OCP ${ocp}\n${formatProgressBar(progress)}`;
+/** Names each OCP that cannot be read. */
+export function renderUnreadableOcps({ listings }: Pick<Overview, 'listings'>): KnownBlock[] {
+  return buildSections(formatUnreadableOcps(listings), { maxBlocks: 1 });
 }
 
 /** Renders a divider, a title and the entries that fit, and counts the others. Empty if there are no entries. */

@@ -69,8 +69,11 @@ function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): str
   if (resultIcon === undefined) return undefined;
 
   // The icon of an open follow-up replaces that of the result, so that a cluster without backups does not look done.
+  // A successful move-out was never meant to restore them.
   const followUps = status.followUps.filter((followUp) => followUp.cluster === cluster.key);
-  const icon = getFollowUpIcon(status, followUps) ?? resultIcon;
+  const icon = status.moveOutResult?.isSuccess
+    ? resultIcon
+    : (getFollowUpIcon(status, followUps) ?? resultIcon);
   return compact([
     `${icon} ${formatCode(cluster.key)} ${formatClusterPhase(cluster, status)}`,
     isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,

@@ -3,15 +3,15 @@
 import { buildSection, type MessageContent } from '../../text/blocks.ts';
 import { buildHistoryEntry, HISTORY_LIMIT } from './history.ts';
 import { collectOpenWork, renderAttention, renderRoutineWork } from './open-work.ts';
-import { type Overview, renderGroup, renderHeader, renderProgress } from './overview.ts';
+import { type Overview, renderGroup, renderHeader, renderUnreadableOcps } from './overview.ts';
 import type { ListedRequest } from './request-list.ts';
 
 export const STATUS_TITLE = 'Migration status';
 export const NOTHING_OPEN_MESSAGE = 'Moveout found no open requests or follow-ups.';
 
-/** Renders the progress and the open work. `lastFinished` is shown only if nothing is open. */
+/** Renders the open work. `lastFinished` is shown only if nothing is open. */
 export function renderStatusOverview(overview: Overview, lastFinished?: ListedRequest): MessageContent {
-  const blocks = [renderHeader(STATUS_TITLE), ...renderProgress(overview)];
+  const blocks = [renderHeader(STATUS_TITLE), ...renderUnreadableOcps(overview)];
   if (overview.requests.length > 0) {
     const work = collectOpenWork(overview.requests);
     blocks.push(...renderAttention(work), ...renderRoutineWork(work));

@@ -22,7 +22,7 @@ describe('text from a user or an OCP', () => {
         now: original.now,
       };
 
-      const overview = { progress: [], listings: [], requests: [view] };
+      const overview = { listings: [], requests: [view] };
       const contents = [
         [renderCard, formatDetails, formatSummary, formatListEntry, formatFinalMessage].map((render) =>
           render(view),

@@ -24,7 +24,7 @@ describe('a safety warning', () => {
   });
 
   it.each<{ place: string; name: ExampleName }>([
-    { place: 'no OCP', name: 'follow-up-unmanaged' },
+    { place: 'no OCP, with hosts that were not deleted', name: 'moved-out-with-undeleted-host' },
     { place: 'two OCPs', name: 'follow-up-managed-twice' },
   ])(
     'about the Delete button is in the overview entry of an ended request whose cluster is in $place',

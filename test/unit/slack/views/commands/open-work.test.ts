@@ -3,6 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { collectOpenWork } from '../../../../../src/slack/views/commands/open-work.ts';
 import { formatListEntry } from '../../../../../src/slack/views/commands/request-list.ts';
+import { buildRequest } from '../../../../support/domain/request-builder.ts';
+import { THREE_MIGRATIONS } from '../../../../support/domain/requests.ts';
 import { buildExample, type ExampleName, listExamples } from '../../../../support/views/example-requests.ts';
 
 describe('what needs attention', () => {
@@ -36,8 +38,26 @@ describe('what needs attention', () => {
     // `payments` is blocked, and the headline is about `orders`, which is moving out.
     const { attention } = collectOpenWork([buildExample('running-with-blocked').view]);
 
-    expect(attention.map(({ details }) => details)).toEqual([[expect.stringContaining('payments')]]);
+    expect(attention.map(({ details }) => details)).toEqual([
+      expect.arrayContaining([expect.stringContaining('payments')]),
+    ]);
   });
+
+  it.each([{ target: 'sh' }, { target: undefined }])(
+    'is nothing while a request with target $target runs as planned',
+    ({ target }) => {
+      const { request, status } = buildRequest({ ...THREE_MIGRATIONS, target })
+        .approve()
+        .migrate();
+
+      const { attention, followUps } = collectOpenWork([
+        { ...buildExample('running').view, spec: request.spec, status },
+      ]);
+
+      expect(attention).toEqual([]);
+      expect(followUps.map(({ line, details }) => [line, details]).join()).not.toMatch(/⚠️|credentials/);
+    },
+  );
 });
 
 describe("the button of a request's entry", () => {
