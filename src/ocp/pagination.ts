@@ -2,7 +2,7 @@
  * Reads the paginated and unpaginated lists of the OCP API. "Query clusters" in
  * https://github.com/oceanbase/ocp-doc describes the parameters `page` and `size`.
  */
-import { uniq } from 'es-toolkit';
+import { memoize, uniq } from 'es-toolkit';
 import * as z from 'zod';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { OcpHttpRequest } from './http/connection.ts';
@@ -10,10 +10,18 @@ import type { OcpHttpClient } from './http/http-client.ts';
 
 const pageSchema = z.object({ totalElements: z.int() });
 
-/** Creates the schema of an unpaginated list, or of a single page, which yields its records. */
-export function createListSchema<T>(recordSchema: z.ZodType<T>): z.ZodType<T[]> {
-  return z.object({ contents: z.array(recordSchema) }).transform(({ contents }) => contents);
-}
+// Zod compiles each new schema, which costs more than reading a list. These two functions therefore keep their results
+// forever, so a record's schema must be a constant.
+
+/** Returns the schema of an unpaginated list, or of a single page, which yields its records. */
+export const getListSchema = memoize(
+  <T>(recordSchema: z.ZodType<T>): z.ZodType<T[]> =>
+    z.object({ contents: z.array(recordSchema) }).transform(({ contents }) => contents),
+);
+
+const getPaginatedListSchema = memoize(<T>(recordSchema: z.ZodType<T>) =>
+  z.object({ contents: z.array(recordSchema), page: pageSchema }),
+);
 
 /** Fetches a list's first page, whether or not OCP paginates it. */
 export function fetchFirstPage<T>(
@@ -22,7 +30,7 @@ export function fetchFirstPage<T>(
   schema: z.ZodType<T>,
   query: OcpHttpRequest['query'] = {},
 ): Promise<readonly T[]> {
-  return api.get(path, createListSchema(schema), { page: 1, size: api.limits.pageSize, ...query });
+  return api.get(path, getListSchema(schema), { page: 1, size: api.limits.pageSize, ...query });
 }
 
 /**
@@ -35,7 +43,7 @@ export async function fetchAllPages<T extends object>(
   path: string,
   schema: z.ZodType<T>,
 ): Promise<readonly T[]> {
-  const listSchema = z.object({ contents: z.array(schema), page: pageSchema });
+  const listSchema = getPaginatedListSchema(schema);
   const records: T[] = [];
   const reportedTotals = new Set<number>();
 

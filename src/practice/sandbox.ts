@@ -30,6 +30,9 @@ import {
 import { createReadThrough } from './read-through.ts';
 import { redactSecrets } from './redaction.ts';
 
+const copiedClusterSchema = withClusterNormalizer(simulatedClusterSchema);
+const copiedHostSchema = withHostNormalizer(simulatedHostSchema);
+
 export interface SandboxOptions {
   /** How long each simulated subtask takes. */
   readonly subtaskDurationMs: number;
@@ -161,14 +164,10 @@ function createCopyError({ name }: OcpConnection, cause: OcpError): SetupError {
 /** Fetches only the top-level lists. A cluster's details are fetched when a user selects it. */
 async function fetchInventory(realOcp: OcpHttpClient, log: Logger): Promise<Inventory> {
   // This request goes first, so that a wrong password costs only one of the attempts that lock an account.
-  const clusters = await fetchAllPages(
-    realOcp,
-    '/api/v2/ob/clusters',
-    withClusterNormalizer(simulatedClusterSchema),
-  );
+  const clusters = await fetchAllPages(realOcp, '/api/v2/ob/clusters', copiedClusterSchema);
 
   const [hosts, proxyClusters] = await Promise.all([
-    fetchAllPages(realOcp, '/api/v2/compute/hosts', withHostNormalizer(simulatedHostSchema)),
+    fetchAllPages(realOcp, '/api/v2/compute/hosts', copiedHostSchema),
     fetchAllPages(realOcp, '/api/v2/obproxy/clusters', simulatedProxyClusterSchema).catch(
       (error: unknown) => {
         if (!(error instanceof OperationalError)) throw error;

@@ -15,7 +15,7 @@ import type { ListedProxy } from '../../domain/cluster/proxy.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { type OcpClient, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { createIncompleteListError, createListSchema, fetchAllPages } from '../pagination.ts';
+import { createIncompleteListError, fetchAllPages, getListSchema } from '../pagination.ts';
 import type { ApiCluster, ApiHost } from '../schemas.ts';
 import {
   apiProxyClusterSchema,
@@ -129,7 +129,7 @@ async function fetchCluster(
  * https://github.com/oceanbase/ocp-doc/blob/V4.2.2/en-US/1900.reference-guide/200.api-reference/450.cluster-information/2400.query-servers.md
  */
 function fetchServers(api: OcpHttpClient, clusterId: number) {
-  return api.find(`${CLUSTERS_PATH}/${clusterId}/servers`, createListSchema(apiZonedServerSchema));
+  return api.find(`${CLUSTERS_PATH}/${clusterId}/servers`, getListSchema(apiZonedServerSchema));
 }
 
 /** Names a field without which the cluster must not move out. */

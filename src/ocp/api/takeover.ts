@@ -17,6 +17,9 @@ import type { OcpListFetchers } from './clusters.ts';
 import { CLUSTERS_PATH } from './clusters.ts';
 import { toTask } from './tasks.ts';
 
+const listedHostTypeSchema = tolerate(apiNamedItemSchema);
+const listedCredentialSchema = tolerate(apiCredentialSchema);
+
 const precheckResultSchema = z.object({ valid: z.boolean(), messages: z.array(z.string()).default([]) });
 const precheckServerSchema = z.object({
   ip: z.string(),
@@ -86,7 +89,7 @@ export function createTakeoverApi(
     async fetchHostOptions() {
       const [hosts, types, credentials] = await Promise.all([
         lists.hosts(),
-        fetchFirstPage(api, '/api/v2/compute/hostTypes', tolerate(apiNamedItemSchema)),
+        fetchFirstPage(api, '/api/v2/compute/hostTypes', listedHostTypeSchema),
         fetchSshCredentials(api),
       ]);
       return {
@@ -129,7 +132,7 @@ const CREDENTIALS_PATH = '/api/v2/profiles/me/credentials';
  * @returns undefined if the request fails.
  */
 async function fetchSshCredentials(api: OcpHttpClient): Promise<readonly NamedResource[] | undefined> {
-  const credentials = await fetchFirstPage(api, CREDENTIALS_PATH, tolerate(apiCredentialSchema), {
+  const credentials = await fetchFirstPage(api, CREDENTIALS_PATH, listedCredentialSchema, {
     targetType: 'HOST',
   }).catch(ignoreOperationalError);
   // OCP may ignore the filter in the query.

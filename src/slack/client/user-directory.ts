@@ -97,6 +97,7 @@ function toLookupError(cause: unknown): unknown {
 }
 
 const idsSchema = z.array(z.string());
+const membersPageSchema = z.object({ members: idsSchema });
 
 /** The fields that distinguish a full member from a guest. If a required one is missing, access is denied. */
 const userSchema = z.object({
@@ -136,7 +137,7 @@ function isFullMember(account: UsersInfoResponse['user'], { teamId, orgId }: Ins
 export async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
   const members: string[] = [];
   for await (const page of client.paginate('conversations.members', { channel, limit: 1_000 })) {
-    members.push(...z.object({ members: idsSchema }).parse(page).members);
+    members.push(...membersPageSchema.parse(page).members);
   }
   return members;
 }
