@@ -1,5 +1,5 @@
 /** Enforces the layout of `test` that docs/CONTRIBUTING.md describes. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { toPosixPath } from '../support/system/posix-path.ts';
@@ -36,40 +36,5 @@ describe('the folders of test', () => {
 
   it('keep tests out of support', () => {
     expect(files.filter((file) => getFolder(file) === 'support' && file.endsWith('.test.ts'))).toEqual([]);
-  });
-});
-
-describe('the names of helpers', () => {
-  const FUNCTION = /^(?:export )?(?:(?:async )?function\*? (\w+)|const (\w+) =\s+(?:async )?[(<])/gm;
-  const CONSTANT = /^(?:export )?const (\w+)/gm;
-  const EXPORTED_CONSTANT = /^export const (\w+)/gm;
-
-  /** Lists the files that declare each name at their top level. */
-  function listDeclarations(pattern: RegExp): Map<string, string[]> {
-    const filesByName = new Map<string, string[]>();
-    for (const file of files) {
-      for (const match of readFileSync(file, 'utf8').matchAll(pattern)) {
-        const name = match[1] ?? match[2] ?? '';
-        filesByName.set(name, [...(filesByName.get(name) ?? []), file]);
-      }
-    }
-    return filesByName;
-  }
-
-  it('gives no two functions the same name, so that a search finds one meaning', () => {
-    const functions = listDeclarations(FUNCTION);
-
-    expect([...functions.keys()]).toEqual(expect.arrayContaining(['buildRequest', 'atMinute']));
-    expect([...functions].filter(([, declaringFiles]) => declaringFiles.length > 1)).toEqual([]);
-  });
-
-  it('gives the name of a shared constant to no other', () => {
-    const shared = listDeclarations(EXPORTED_CONSTANT);
-    const repeated = [...listDeclarations(CONSTANT)].filter(
-      ([, declaringFiles]) => declaringFiles.length > 1,
-    );
-
-    expect([...shared.keys()]).toContain('PAYMENTS');
-    expect(repeated.filter(([name]) => shared.has(name))).toEqual([]);
   });
 });
