@@ -509,6 +509,17 @@ export const SITUATIONS = {
     ],
   },
 
+  // While the precheck of sh is down, someone takes the cluster over in bj. Moveout sees that, and bj then lists nothing,
+  // as during a restart. When sh is back, Moveout must not take the cluster over (`neverCausesTwoManagers`).
+  'waits for an OCP that was seen with the cluster and then lists nothing': {
+    setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'moved-out', after: 12, do: 'ocp', ocp: 'bj', mode: 'empty', seconds: 200 },
+    ],
+  },
+
   // While the precheck hangs until its timeout, someone takes the cluster over in bj. Moveout then finds it there, and
   // stalls. It must name bj as a manager (`showsEveryManager`), and send no takeover while bj is known to have the
   // cluster (`neverCausesTwoManagers`).

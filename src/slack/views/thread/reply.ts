@@ -28,4 +28,4 @@ export type ReplyTopic =
   | ({ readonly kind: 'alert' } & Pick<Problem, 'migrationIndex' | 'state' | 'code'>)
   | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
   | { readonly kind: 'proxy-procedure' | 'proxy-move-out' | 'proxy-withdrawal' }
-  | { readonly kind: 'unapproved-result' | 'progress' | 'checklist' | 'daily-reminder' };
+  | { readonly kind: 'pause' | 'unapproved-result' | 'progress' | 'checklist' | 'daily-reminder' };

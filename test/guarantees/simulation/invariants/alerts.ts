@@ -95,11 +95,11 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
   const isWaiting =
     phase === 'needs-attention' || (phase === 'paused' && alertingPauses.includes(pause?.reason ?? ''));
   if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
-  // The 15 minutes count from the alert, which may have been posted late. The alert about a pause has no topic, and
-  // differs from its repeats in that it does not mention the administrators.
+  // The 15 minutes count from the alert, which may have been posted late. The alert about a pause differs from its
+  // repeats in that it does not mention the administrators.
   const alert = listPosts(subject, world).findLast(({ topic, notified }) => {
-    if (topic !== undefined) return topic.kind === 'alert' && topic.state !== 'delayed';
-    return phase === 'paused' && notified.length > 0 && !notified.includes(ADMIN);
+    if (topic?.kind === 'alert') return topic.state !== 'delayed';
+    return topic?.kind === 'pause' && phase === 'paused' && notified.length > 0 && !notified.includes(ADMIN);
   });
   if (alert !== undefined && now() - alert.at < 15 * MINUTE) return true;
   return (

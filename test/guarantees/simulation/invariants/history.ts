@@ -129,10 +129,9 @@ export const LAGGING_MODES = ['timeout', 'slow', 'stale', 'empty'] as const;
  * Returns how old the reads can be on which Moveout is acting now. What has changed since then is a race that it
  * cannot win. Timeouts, lists that lag and a slow delivery through Slack make that much longer.
  */
-export function getRaceWindowMs(world: World): number {
+export function getRaceWindowMs(world: World, modes: readonly OcpFault['mode'][] = LAGGING_MODES): number {
   const since = now() - 5 * MINUTE;
-  const isSlow =
-    hadOcpFault(world, since, { modes: LAGGING_MODES }) || world.faults.list('slack', since).length > 0;
+  const isSlow = hadOcpFault(world, since, { modes }) || world.faults.list('slack', since).length > 0;
   return isSlow ? 7 * MINUTE : 5 * SECOND;
 }
 

@@ -43,9 +43,10 @@ export function neverCausesTwoManagers(
     const listedAt = world.network
       .getListingTimes(other, findRecord(before.get(other), key)?.id)
       .find((at) => isStored || !wasKilled(at - IN_FLIGHT_MS, at + IN_FLIGHT_MS));
+    // Only a slow call excuses overlooking a list that has arrived. A later empty or outdated list does not.
+    if (listedAt !== undefined) return listedAt > now() - getRaceWindowMs(world, ['timeout', 'slow']);
     // An OCP that has never listed the cluster need not respond.
-    if (listedAt === undefined && hadOcpFault(world, raceStart, { ocp: other })) return true;
-    return listedAt === undefined ? wasConsoleUsed([key], world, raceStart) : listedAt > raceStart;
+    return hadOcpFault(world, raceStart, { ocp: other }) || wasConsoleUsed([key], world, raceStart);
   });
 }
 

@@ -2,8 +2,9 @@
 
 import type { Problem } from '../../../../src/domain/status/problem.ts';
 import { MINUTE, now } from '../../../support/system/virtual-time.ts';
+import { createProxies } from '../../../support/world/inventory.ts';
 import type { Entry } from '../../../support/world/journal.ts';
-import { findProxyManager, listTasks } from '../../../support/world/presence.ts';
+import { findProxyManager, getOwnerKey, listTasks } from '../../../support/world/presence.ts';
 import type { World } from '../../../support/world/world.ts';
 import { getIdleMs, hadOcpFault, hadStep, wasConsoleUsed } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
@@ -51,7 +52,7 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
   const { status, index, migration } = subject;
   const problem = status.problems.find((other) => other.migrationIndex === index && isSelfHealing(other));
   if (problem === undefined || !isUndisturbed(subject, world)) return true;
-  if (isHeldUpByGroup(problem, subject)) return true;
+  if (isHeldUpByGroup(problem, subject, world)) return true;
   // The specification leaves a source that shows nothing, and what someone left behind in a console, to an operator.
   const source = subject.states.get('hz');
   const wasEmptiedUnseen =
@@ -72,15 +73,30 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
   return isSourceGone || haveOtherHostsLeft || wasConsoleUsed(migration.clusters, world);
 }
 
-/** Whether a migration waits for its OBProxy's group, while another migration really cannot start. */
-function isHeldUpByGroup(problem: Problem, { status, request }: ShownSubject): boolean {
+/**
+ * Whether a migration waits for another one that really cannot start. That one must share its OBProxy, or belong to the
+ * group whose OBProxies Moveout last asked to move out.
+ */
+function isHeldUpByGroup(
+  problem: Problem,
+  { status, request, migration }: ShownSubject,
+  { setup }: World,
+): boolean {
   const waitsForGroup = ({ failure }: Problem) => failure?.cause?.code === 'proxy-group-blocked';
   if (!waitsForGroup(problem)) return false;
 
-  const isAnotherBlocked = status.problems.some(
-    (other) => other.state === 'blocked' && !waitsForGroup(other),
-  );
-  return isAnotherBlocked || request.migrations.some(({ outcome }) => outcome === 'not-migrated');
+  const groupKeys = createProxies(setup)
+    .map(({ obLinks = [] }) => obLinks.map(getOwnerKey))
+    .filter((served) => served.some((key) => migration.clusters.includes(key)))
+    .flat();
+
+  return request.migrations.some(({ clusters, outcome }, index) => {
+    const isBlocked = status.problems.some(
+      (other) => other.migrationIndex === index && other.state === 'blocked' && !waitsForGroup(other),
+    );
+    if (clusters.some((key) => groupKeys.includes(key))) return isBlocked || outcome === 'not-migrated';
+    return isBlocked && request.currentGroup?.includes(index);
+  });
 }
 
 /** With the faults over and an operator who follows the card, every migration ends. */
