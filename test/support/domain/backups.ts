@@ -12,8 +12,18 @@ export const TENANT_STRATEGY: BackupStrategy = {
   isKeyMissing: false,
 };
 /** That of the tenant `crm`. */
-export const OTHER_STRATEGY: BackupStrategy = { ...TENANT_STRATEGY, scope: 'crm' };
-export const CLUSTER_STRATEGY: BackupStrategy = { ...TENANT_STRATEGY, scope: CLUSTER_SCOPE };
+export const OTHER_STRATEGY: BackupStrategy = {
+  ...TENANT_STRATEGY,
+  scope: 'crm',
+  summary: 'on Fridays',
+  settings: { key: 'saved for crm' },
+};
+export const CLUSTER_STRATEGY: BackupStrategy = {
+  ...TENANT_STRATEGY,
+  scope: CLUSTER_SCOPE,
+  summary: 'on Sundays',
+  settings: { key: 'saved for the cluster' },
+};
 
 /** The task in which OCP sets a strategy up. */
 export const SETUP_TASK_ID = 20;

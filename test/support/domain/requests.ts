@@ -17,8 +17,8 @@ export const GRACE = 'U0GRACE';
 
 /** The keys of the example clusters. `replica` is the standby of `payments`. */
 export const PAYMENTS = 'payments:1001';
-export const LOYALTY = 'loyalty:1001';
-export const CARDS = 'cards:1001';
+export const LOYALTY = 'loyalty:1002';
+export const CARDS = 'cards:1003';
 export const REPLICA = 'replica:1001';
 
 const START_TIME_MS = Date.parse('2026-11-02T10:00:00Z');
@@ -60,14 +60,23 @@ export const EXAMPLE_SPEC: RequestSpec = {
   excluded: [],
 };
 
-/** Builds the spec of a cluster with one host to delete, such as `loyalty-a1`, whose ID is `10 * id + 1`. */
+/**
+ * Builds the spec of a cluster with one host to delete, such as `loyalty-a1`, whose ID is `10 * id + 1`. Its version,
+ * ports and backup strategy are its own too, so that a test notices if they are taken from another cluster.
+ */
 export function buildClusterWithOwnHost(id: number, name: string, type = 'PRIMARY'): ClusterSpec {
   const host = { id: 10 * id + 1, name: `${name}-a1`, address: `10.0.${id}.1` };
   return buildClusterSpec({
     id,
     name,
     type,
-    hostsToDelete: [{ ...host, zone: 'zone1', sqlPort: 2881, sshPort: 22 }],
+    obClusterId: type === 'STANDBY' ? 1001 : 1000 + id,
+    obVersion: `4.2.${id}.0`,
+    hostsToDelete: [{ ...host, zone: `zone${id}`, sqlPort: 2881 + 10 * id, sshPort: 2200 + id }],
+    backups: {
+      strategies: [{ scope: 'the cluster', summary: `full on Friday, NFS /obbackup/${name}` }],
+      recreated: ['the cluster'],
+    },
   });
 }
 

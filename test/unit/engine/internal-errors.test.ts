@@ -156,3 +156,12 @@ describe('a tracked reconciliation', () => {
     expect(scheduler.enqueuePublish).toHaveBeenCalledTimes(4);
   });
 });
+
+it('keeps a bug with its own request while another request succeeds', async () => {
+  const { internalErrors } = await createIdleEngine();
+
+  await expect(internalErrors.track('active', 'A', failWith(BUG))).rejects.toBe(BUG);
+  await internalErrors.track('active', 'B', async () => undefined);
+
+  expect(['A', 'B'].filter((id) => internalErrors.isBlocking(id))).toEqual(['A']);
+});

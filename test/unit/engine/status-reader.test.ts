@@ -5,10 +5,10 @@
  * is `idle` without an active migration, `stalled` if all active ones are stalled, and otherwise `running`.
  */
 import { describe, expect, it } from 'vitest';
-import { getActivity } from '../../../src/engine/status-reader.ts';
+import { getActivity, getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { createIdleEngine } from '../../support/app/idle-engine.ts';
 import { buildRequest } from '../../support/domain/request-builder.ts';
-import { TWO_MIGRATIONS } from '../../support/domain/requests.ts';
+import { isoAtMinute, PAYMENTS, TWO_MIGRATIONS } from '../../support/domain/requests.ts';
 
 const buildMovingOut = () => buildRequest(TWO_MIGRATIONS).approve().start().startTask('move-out');
 
@@ -85,4 +85,12 @@ describe('the activity of a request', () => {
 
     expect(getActivity(engine, request).requestCount).toBe(2);
   });
+});
+
+it("shows the time of a request's own check, although another request has checked the same cluster", async () => {
+  const { engine, request, checkMemories, id } = await createIdleEngine(buildRequest().approve().migrate());
+  const checkAt = (minute: number) => new Map([[PAYMENTS, { checkedAt: isoAtMinute(minute), readAt: 0 }]]);
+  checkMemories.set('MO-OTHER', checkAt(9)).set(id, checkAt(5));
+
+  expect(getRequestStatus(engine, request).clusters).toMatchObject([{ checkedAt: isoAtMinute(5) }]);
 });

@@ -11,6 +11,7 @@ import { buildRequest, type RequestBuilder } from '../../support/domain/request-
 import {
   ADA,
   buildClusterSpec,
+  buildClusterWithOwnHost,
   GRACE,
   PAYMENTS,
   REQUEST_ID,
@@ -29,11 +30,11 @@ describe('several events that are stored together', () => {
     writeAuditLog(log, builder.request, builder.events);
 
     expect(lines).toMatchObject([
-      { user: ADA, action: 'request', clusters: 'payments:1001, loyalty:1001', source: 'hz', target: 'sh' },
+      { user: ADA, action: 'request', clusters: 'payments:1001, loyalty:1002', source: 'hz', target: 'sh' },
       { user: 'moveout', action: 'pause' },
       { user: GRACE, action: 'approve' },
       { user: GRACE, action: 'pause' },
-      { user: GRACE, action: 'retry', clusters: 'loyalty:1001' },
+      { user: GRACE, action: 'retry', clusters: 'loyalty:1002' },
     ]);
   });
 });
@@ -41,7 +42,11 @@ describe('several events that are stored together', () => {
 describe('the line for a decision about the second of three migrations', () => {
   /** Starts `payments`. Before it, `cards` has ended, and after it, `loyalty` waits. */
   function startPayments(): RequestBuilder {
-    const migrations = ['cards', 'payments', 'loyalty'].map((name) => [buildClusterSpec({ name })]);
+    const migrations = [
+      [buildClusterWithOwnHost(3, 'cards')],
+      [buildClusterSpec()],
+      [buildClusterWithOwnHost(2, 'loyalty')],
+    ];
     return buildRequest({ migrations }).approve().end('not-migrated').nextMigration().start();
   }
 
@@ -66,7 +71,7 @@ describe('the line for a decision about the second of three migrations', () => {
 
     expectLine(builder, {
       action: 'skip-backups',
-      clusters: 'payments:1001, loyalty:1001',
+      clusters: 'payments:1001, loyalty:1002',
       missingBackups: 'payments:1001 app',
       coversRest: true,
     });

@@ -4,7 +4,7 @@
  *
  * The verdict is `no` while anything is left or open. The exception is a single cluster (`one-cluster-left`), which
  * may hold the OCP's own data. `check-clusters` replaces any verdict but `no` while a former cluster is astray.
- * `TWO_MIGRATIONS` also migrates `loyalty:1001`.
+ * `TWO_MIGRATIONS` also migrates `loyalty:1002`.
  */
 import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
@@ -262,7 +262,7 @@ describe('a stray cluster, which left hz and is not in exactly one OCP', () => {
 
       const strays = findStrayClusters('hz', [paymentsAndLoyalty], [listPaymentsIn('sh')]);
 
-      expect(strays).toEqual([{ key: 'loyalty:1001', ocps: [] }]);
+      expect(strays).toEqual([{ key: 'loyalty:1002', ocps: [] }]);
     });
   });
 
@@ -327,7 +327,7 @@ describe('a stray cluster, which left hz and is not in exactly one OCP', () => {
     it('does not excuse the other cluster of its request', () => {
       const { request } = confirmManualTakeover(settleRequest(TWO_MIGRATIONS));
 
-      expect(findStrayClusters('hz', [request], LISTED_NOWHERE)).toEqual([{ key: 'loyalty:1001', ocps: [] }]);
+      expect(findStrayClusters('hz', [request], LISTED_NOWHERE)).toEqual([{ key: 'loyalty:1002', ocps: [] }]);
     });
 
     it('is reported again if a later request has migrated it since', () => {

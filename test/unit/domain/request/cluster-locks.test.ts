@@ -8,7 +8,7 @@
 import { describe, expect, it } from 'vitest';
 import { listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { buildClusterSpec } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, buildClusterWithOwnHost } from '../../../support/domain/requests.ts';
 
 const PAYMENTS_WITH_REPLICA = {
   migrations: [[buildClusterSpec({ name: 'replica', type: 'STANDBY' }), buildClusterSpec()]],
@@ -55,10 +55,12 @@ describe('a request', () => {
   });
 
   it('locks only the migration in progress after it has expired, not a finished one or one that never started', () => {
-    const migrations = ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]);
+    const migrations = ['payments', 'loyalty', 'cards'].map((name, index) => [
+      buildClusterWithOwnHost(index + 1, name),
+    ]);
     const builder = buildRequest({ migrations }).approve().migrate().closeFollowUps();
     builder.nextMigration().moveOut().recordLifecycle({ type: 'closed', outcome: 'expired' });
 
-    expect(listDistinctLocks(builder)).toEqual(['loyalty:1001 in hz', 'loyalty:1001 in sh']);
+    expect(listDistinctLocks(builder)).toEqual(['loyalty:1002 in hz', 'loyalty:1002 in sh']);
   });
 });

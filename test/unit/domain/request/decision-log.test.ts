@@ -20,7 +20,7 @@ describe('the decision log', () => {
         seq: 2,
         by: GRACE,
         at: isoAtMinute(5),
-        clusters: [PAYMENTS, 'loyalty:1001'],
+        clusters: [PAYMENTS, 'loyalty:1002'],
         detail: 'Later',
         skipped: [],
       },
@@ -44,7 +44,7 @@ describe('the decision log', () => {
       seq: builder.events.length,
       by: GRACE,
       at: isoAtMinute(5),
-      clusters: ['loyalty:1001'],
+      clusters: ['loyalty:1002'],
       skipped: [skipped],
     });
   });

@@ -14,6 +14,7 @@ import {
   ADA,
   buildApprovedEvent,
   buildClusterSpec,
+  buildClusterWithOwnHost,
   EXAMPLE_SPEC,
   GRACE,
   isoAtMinute,
@@ -27,7 +28,9 @@ const PAYMENTS_WITH_REPLICA = {
 };
 
 function buildBatch(spec: Partial<RequestSpec> = {}): RequestBuilder {
-  const migrations = ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]);
+  const migrations = ['payments', 'loyalty', 'cards'].map((name, index) => [
+    buildClusterWithOwnHost(index + 1, name),
+  ]);
   return buildRequest({ migrations, ...spec });
 }
 
@@ -229,7 +232,7 @@ describe('a request', () => {
 describe('the recovery buttons of a batch', () => {
   it('belong to a stalled migration rather than to an earlier one that runs', () => {
     const builder = buildBatch().approve().start().startTask('move-out');
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { 'loyalty:1001': 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { 'loyalty:1002': 'none' } });
 
     expect(findActiveMigrationIndex(builder.request)).toBe(1);
   });

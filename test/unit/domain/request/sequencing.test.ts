@@ -76,7 +76,7 @@ describe('the next migration', () => {
   // That cluster is unmanaged, and its stall holds the whole request up, unlike a blocked migration.
   it('waits for an operator if someone has moved a later cluster out in a console', () => {
     const builder = approveBatch().nextMigration();
-    builder.stall({ reason: 'moved-externally', locations: { 'loyalty:1001': 'none' } });
+    builder.stall({ reason: 'moved-externally', locations: { 'loyalty:1002': 'none' } });
 
     expect(selectNextMigration(builder.request)).toBe('operator');
   });

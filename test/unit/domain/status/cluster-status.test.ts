@@ -4,7 +4,7 @@
  *
  * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
  * `payments` together with its standby `replica`, which moves out first. The status lists a primary before its
- * standby. `migrate()` delivers a credential file `<name>-1001.zip` for each cluster, and ends with a check. The
+ * standby. `migrate()` delivers a credential file `<name>-<ID>.zip` for each cluster, and ends with a check. The
  * location `none` is no OCP, and `other` a third one.
  */
 

@@ -6,6 +6,7 @@
  * definitely rejected it. Without `readPassword`, there is no password command.
  */
 
+import { isEqual, mapValues, omit, pickBy } from 'es-toolkit';
 import { describe, expect, it, vi } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import type { PrecheckResult } from '../../../../src/domain/observation/precheck.ts';
@@ -37,6 +38,11 @@ const UNRECOGNIZED_OBJECTION = buildObjection({});
 const STORED_ROOT = { 'root@sys': { [PAYMENTS]: 'stored root' } };
 const STORED_PROXYRO = { 'proxyro@sys': { [PAYMENTS]: 'stored proxyro' } };
 const STORED_PASSWORDS = { ...STORED_ROOT, ...STORED_PROXYRO };
+/** The passwords of another cluster, which the precheck must neither use nor change. */
+const OTHER_PASSWORDS = {
+  'root@sys': { [LOYALTY]: 'other root' },
+  'proxyro@sys': { [LOYALTY]: 'other proxyro' },
+};
 
 /** A password command that knows only the root password, which is the same as the stored one. */
 const readOnlyRoot: PasswordProvider = async (_ocp, _cluster, account) => {
@@ -52,11 +58,12 @@ interface PrecheckSetup {
   readonly readPassword?: PasswordProvider;
 }
 
-/** Returns the precheck's `result` or the error that it has `thrown`, and the `secrets` that are stored afterward. */
+/** Returns the precheck's `result` or the error that it has `thrown`, and the `secrets` of `payments` afterward. */
 async function runPrecheckWith({ responses, stored = STORED_PASSWORDS, readPassword }: PrecheckSetup) {
   const { engine, request, secretStore, id, sh } = await createIdleEngine(
     buildRequest({ proxied: [PAYMENTS] }),
   );
+  await addSecrets(secretStore, id, OTHER_PASSWORDS);
   await addSecrets(secretStore, id, stored);
   // This stale record of `payments` matters only to the objection `record-exists`.
   sh.listClusters = async () => [{ ...ORDERS_CLUSTER, ...CLUSTER_SPEC, status: 'MOVED_OUT' }];
@@ -73,7 +80,11 @@ async function runPrecheckWith({ responses, stored = STORED_PASSWORDS, readPassw
   );
 
   expect(precheckTakeover).toHaveBeenCalledTimes(responses.length);
-  return { ...outcome, secrets: await loadRequestSecrets(secretStore, id) };
+  const secrets = await loadRequestSecrets(secretStore, id);
+  expect(secrets).toMatchObject(OTHER_PASSWORDS);
+
+  const ownSecrets = mapValues(secrets, (passwords) => omit(Object(passwords), [LOYALTY]));
+  return { ...outcome, secrets: pickBy(ownSecrets, (passwords) => !isEqual(passwords, {})) };
 }
 
 describe('trying one host after another', () => {

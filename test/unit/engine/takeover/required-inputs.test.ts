@@ -169,7 +169,13 @@ describe('a recovery without the proxyro password of payments and the root passw
   // The hosts are 10.0.0.1 and 10.0.0.2, and OCP sh knows neither.
   const CLUSTER_SPECS = [
     buildClusterSpec({ name: 'payments', hostsToDelete: [buildExampleHost(1)] }),
-    buildClusterSpec({ name: 'loyalty', hostsToDelete: [], retainedHosts: [buildExampleHost(2)] }),
+    buildClusterSpec({
+      id: 2,
+      name: 'loyalty',
+      obClusterId: 1002,
+      hostsToDelete: [],
+      retainedHosts: [buildExampleHost(2)],
+    }),
   ];
   const PAYMENTS_PROXYRO = { account: 'proxyro@sys', clusters: [PAYMENTS] };
   const LOYALTY_ROOT = { account: 'root@sys', clusters: [LOYALTY] };

@@ -17,15 +17,22 @@ import { PreconditionError } from '../../../../src/ports/errors.ts';
 import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
 import { createIdleEngine } from '../../../support/app/idle-engine.ts';
 import { buildExampleHost } from '../../../support/domain/clusters.ts';
-import { buildClusterSpec, EXAMPLE_SPEC, LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
+import {
+  buildClusterWithOwnHost,
+  EXAMPLE_SPEC,
+  LOYALTY,
+  PAYMENTS,
+} from '../../../support/domain/requests.ts';
 
 const CORRECT_PASSWORDS = { [PAYMENTS]: 'payments-root', [LOYALTY]: 'loyalty-root' };
 
 /** Builds a cluster whose name is also the address of its host, so that the precheck can tell which one is meant. */
-const buildAddressedCluster = (name: string) =>
-  buildClusterSpec({ name, hostsToDelete: [{ ...buildExampleHost(1), address: name }] });
-const PAYMENTS_SPEC = buildAddressedCluster('payments');
-const LOYALTY_SPEC = buildAddressedCluster('loyalty');
+const buildAddressedCluster = (id: number, name: string) => ({
+  ...buildClusterWithOwnHost(id, name),
+  hostsToDelete: [{ ...buildExampleHost(id), address: name }],
+});
+const PAYMENTS_SPEC = buildAddressedCluster(1, 'payments');
+const LOYALTY_SPEC = buildAddressedCluster(2, 'loyalty');
 
 /** A password command that knows the correct root passwords, and no proxyro password. */
 const readPassword: PasswordProvider = async (_ocp, { name }, account) => {
@@ -49,7 +56,7 @@ async function prepareCheck({
     valid: rootSysPassword === `${name}-root`,
     objections: [{ kind: 'wrong-password' }],
     unknownHosts: [],
-    cluster: { name, obClusterId: 1001 },
+    cluster: name === 'payments' ? PAYMENTS_SPEC : LOYALTY_SPEC,
   });
 
   const prompts = await fetchRecoveryPrompts(engine, request, sh, inputsFor);
@@ -176,7 +183,7 @@ describe("the precheck's other findings", () => {
       valid: true,
       objections: [],
       unknownHosts: [],
-      cluster: { name, obClusterId: 1001 },
+      cluster: name === 'payments' ? PAYMENTS_SPEC : LOYALTY_SPEC,
       conflicts: name === 'payments' ? ['pay'] : [],
     });
     const earlier: ClusterWarning = { code: 'service-name-conflict', ocp: 'bj', serviceNames: ['cart'] };

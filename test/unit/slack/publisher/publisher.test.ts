@@ -216,12 +216,14 @@ describe('the thread', () => {
     },
     {
       // The second line ends shortly before 10:00.
-      title: 'gets one reminder each morning, even if its first attempt fails, until no follow-up is left',
+      title:
+        'gets one reminder each morning, even if its first attempt fails or its card is replaced, until no follow-up is left',
       shows: /daily-reminder/,
       script: `approve, migrate the rest, unmanaged => nothing
                12 h (post daily-reminder: internal_error) => nothing
                0 min => post daily-reminder ADA GRACE ADMIN ONCALL
                60 min => nothing
+               5 min (edit card: message_not_found) => nothing
                24 h => post daily-reminder ADA GRACE ADMIN ONCALL
                close follow-ups, 24 h => nothing`,
     },

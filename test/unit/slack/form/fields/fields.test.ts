@@ -9,10 +9,16 @@ import {
   parseFormSecrets,
   validateFields,
 } from '../../../../../src/slack/form/fields/fields.ts';
+import { PASSWORDS_FIELD } from '../../../../../src/slack/form/fields/passwords.ts';
 import { renderRecoveryFields } from '../../../../../src/slack/form/fields/takeover.ts';
 import { getDefaultTargetOcp } from '../../../../../src/slack/form/fields/target-ocp.ts';
 import { isHostRetained, MANUAL_TAKEOVER } from '../../../../../src/slack/form/model.ts';
-import { buildClusterFacts, buildExampleHost } from '../../../../support/domain/clusters.ts';
+import { toRequestSpec } from '../../../../../src/slack/form/request-spec.ts';
+import {
+  buildClusterFacts,
+  buildExampleHost,
+  PAYMENTS_CLUSTER,
+} from '../../../../support/domain/clusters.ts';
 import {
   buildForm,
   buildFormOffering,
@@ -157,6 +163,48 @@ describe('an empty proxyro password', () => {
       rejectedIds: [],
       values: { clustersWithoutProxyro: ['orders:1002'] },
     });
+  });
+});
+
+describe('a form whose clusters have different passwords, and a proxyro password only for `payments`', () => {
+  const twoClusters = buildForm(
+    [[buildClusterFacts()], [buildClusterFacts({ ...PAYMENTS_CLUSTER, id: 2 })]],
+    'sh',
+    { values: { ...form.values, target: 'sh', hasOwnPasswords: true } },
+  );
+  const OWN_PASSWORDS = {
+    target: { option: 'sh' },
+    [PASSWORDS_FIELD.id]: { options: ['yes'] },
+    'root@sys orders:1002': { text: 'orders-root' },
+    'proxyro@sys orders:1002': { text: '' },
+    'root@sys payments:1001': { text: 'payments-root' },
+    'proxyro@sys payments:1001': { text: 'payments-proxyro' },
+  };
+
+  it('keeps each password for its own cluster', () => {
+    const { secrets } = submit(OWN_PASSWORDS, twoClusters);
+
+    expect(secrets['root@sys']).toEqual({ 'orders:1002': 'orders-root', 'payments:1001': 'payments-root' });
+    expect(secrets['proxyro@sys']).toEqual({ 'payments:1001': 'payments-proxyro' });
+  });
+
+  it('still needs the confirmation that no OBProxy uses the other cluster', () => {
+    const { rejectedIds, values } = submit(OWN_PASSWORDS, twoClusters);
+
+    expect(rejectedIds).toContain('no-proxy');
+    expect(values.clustersWithoutProxyro).toEqual(['orders:1002']);
+  });
+
+  it('records that only `payments` must never be taken over without that password', () => {
+    const { values } = submit({ ...OWN_PASSWORDS, 'no-proxy': { options: ['yes'] } }, twoClusters);
+
+    expect(toRequestSpec({ ...twoClusters, values }).proxied).toEqual(['payments:1001']);
+  });
+
+  it("is rejected if its reason contains the second cluster's password", () => {
+    const { rejectedIds } = submit({ ...OWN_PASSWORDS, reason: { text: 'Use payments-root.' } }, twoClusters);
+
+    expect(rejectedIds).toContain('reason');
   });
 });
 
