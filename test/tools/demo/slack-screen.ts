@@ -61,10 +61,13 @@ export function createProgressFollower(reader: UserDriver, card: MessageSnapshot
 
   /** Returns whether a step is running. */
   async function showNewSteps(): Promise<boolean> {
+    // A kill right after a post makes the bot repeat the reply, and it then edits only the newer one.
+    const replies = await reader.fetchReplies(card.channel, card.ts);
+    const reply = replies.findLast(({ blocks }) => blocks?.[0]?.block_id === PROGRESS_BLOCK_ID);
+    if (reply === undefined) return false;
+
     // The reply's first line names the cluster, and the others are the steps.
-    const lines = (await reader.fetchReplies(card.channel, card.ts))
-      .filter(({ blocks }) => blocks?.[0]?.block_id === PROGRESS_BLOCK_ID)
-      .flatMap((reply) => removeMarkup(getMessageText(reply)).split('\n').slice(1));
+    const lines = removeMarkup(getMessageText(reply)).split('\n').slice(1);
 
     for (const step of lines.filter((line) => line.startsWith(FINISHED_STEP_MARK))) {
       if (!shownSteps.has(step)) await quote(step, 'green');
