@@ -4,8 +4,10 @@
  * Startup continues without Slack after three seconds. `startPatiently` makes it wait for the response instead.
  */
 
+import timers from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { startAppHarness } from '../support/app/app-harness.ts';
+import { replaceBuiltin } from '../support/system/builtin-mock.ts';
 import { startPatiently } from './startup-wait.ts';
 
 const app = await startAppHarness();
@@ -30,6 +32,11 @@ describe('Moveout', () => {
   });
 
   it('connects again after losing its socket, even if Slack rejects the first attempt', async () => {
+    // The waits before the two attempts would take 15 seconds.
+    const sleep = timers.setTimeout;
+    replaceBuiltin(timers, 'setTimeout', (delayMs: number, ...args: []) =>
+      sleep(Math.min(delayMs, 100), ...args),
+    );
     await controls.injectFault({
       method: 'apps.connections.open',
       kind: 'fail',

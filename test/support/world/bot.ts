@@ -187,9 +187,9 @@ export function createBot(world: Surroundings) {
     passwordCommand,
     start,
     kill,
-    /** Lets minutes or days pass. The longer the wait, the fewer ticks it has, down to one a minute. */
+    /** Lets minutes or days pass. The longer the wait, the fewer ticks it has, down to one in five minutes. */
     async runFor(durationMs: number): Promise<void> {
-      const tickMs = Math.min(Math.max(durationMs / 60, SECOND), MINUTE);
+      const tickMs = Math.min(Math.max(durationMs / 60, SECOND), 5 * MINUTE);
       settings.tickMs = tickMs;
       await sleep(durationMs - tickMs);
       settings.tickMs = SECOND;
