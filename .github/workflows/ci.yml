@@ -79,7 +79,7 @@ jobs:
           cache: npm
       - run: npm ci
       - name: Test the quick start, practice mode and doctor
-        run: npm test -- test/e2e/process/quick-start.test.ts test/e2e/practice.test.ts test/e2e/process/doctor.test.ts
+        run: npm run build --silent && npx vitest run test/e2e/process/quick-start test/e2e/practice.test.ts test/e2e/process/doctor
       # The runner stops the demo when the job ends.
       - name: Start the demo and load its page
         env:

@@ -56,16 +56,6 @@ describe('the daily reminder', () => {
       expect(await story.fetchVerdict()).toBe('no');
     }));
 
-  it('reports an unmanaged canary every morning while its request is paused', () =>
-    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-      await story.request({ hasNoTarget: true, hasCanary: true });
-      await waitAndExpect(story, ['moved-out', 'open']);
-
-      await story.waitHours(48);
-
-      expect(story.listMentions('daily-reminder')).toHaveLength(2);
-    }));
-
   it('is the only news after a restart across 09:00 with slow OCPs', () =>
     runStory({ durations: { callMs: 2 * SECOND } }, async (story) => {
       await story.request();

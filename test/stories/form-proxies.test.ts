@@ -12,32 +12,11 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
-import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 import { replaceRows } from '../support/stories/ocp-variation.ts';
-import { runTrial, type Trial } from '../support/stories/trial.ts';
-
-/** Builds clusters `c0`, `c1` and so on. OBProxy `odp` runs on a host of `c0`, and by default serves all of them. */
-function buildProxiedInventory(count: number, served?: readonly string[]): Inventory {
-  const names = Array.from({ length: count }, (_, index) => `c${index}`);
-  const inventory = buildInventory(names);
-  const hosts = inventory.hosts.map((host) => {
-    if (host.name !== 'c0-a1') return host;
-    return { ...host, services: [...host.services, { type: 'OB_PROXY', name: 'odp' }] };
-  });
-
-  const obLinks = (served ?? names).map((clusterName) => ({ clusterName, obClusterId: 1 }));
-  const obproxies = [{ ip: '10.30.0.1', sqlPort: 2883, status: 'RUNNING' }];
-  return { ...inventory, hosts, proxyClusters: [{ id: 1, name: 'odp', obLinks, obproxies }] };
-}
-
-function listRequestedNames({ getRequest }: Trial): string[] {
-  return getRequest()
-    .spec.migrations.flat()
-    .map(({ name }) => name);
-}
+import { runTrial } from '../support/stories/trial.ts';
+import { buildProxiedInventory, listRequestedNames } from './form-proxy-steps.ts';
 
 /** Whether the form warns that someone must be there to move the OBProxy out. */
 function hasPresenceWarning({ view }: ModalDriver): boolean {
@@ -165,16 +144,6 @@ describe("the button for the OBProxy's other clusters", () => {
         { retainedHosts: [] },
         { retainedHosts: [] },
       ]);
-    }));
-
-  it('adds no more than the 50 clusters that a request holds', () =>
-    runTrial({ inventory: buildProxiedInventory(52) }, async (trial) => {
-      const form = await trial.openForm('c0');
-      await form.click(BUTTONS.addClusters);
-      expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
-
-      await trial.complete(form);
-      expect(listRequestedNames(trial)).toHaveLength(50);
     }));
 
   it('adds no more than the 20 clusters that can have their own passwords, and keeps those that were typed', () =>

@@ -1,5 +1,5 @@
 /**
- * Who can pause a request, and for how long a pause pages.
+ * When a request can be paused. `pauses.long.test.ts` shows for how long a pause pages.
  *
  * Stories run in virtual time from 23:59, and migrate `coupons` and `logistics`, which have no backups, from hz to sh.
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
@@ -8,59 +8,9 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { runStory, type StoryDriver, waitAndExpect } from '../support/stories/story.ts';
-import { MINUTE } from '../support/system/virtual-time.ts';
-
-/** Lets 60 hours pass, in which the request must stay paused without mentioning or paging anyone. */
-async function expectQuietWeekend(story: StoryDriver): Promise<void> {
-  const mentionCount = story.listMentions().length;
-  await story.waitHours(60);
-
-  expect(story.getStatus().phase).toBe('paused');
-  expect(story.listMentions()).toHaveLength(mentionCount);
-  expect(await story.isHealthy()).toBe(true);
-}
+import { runStory } from '../support/stories/story.ts';
 
 describe('a request', () => {
-  it('stays paused, and stops paging, once an unapproved result is fixed', () =>
-    runStory({ clusters: ['coupons', 'logistics'] }, async (story) => {
-      await story.request({ hasCanary: true });
-      await waitAndExpect(story, ['migrated', 'open']);
-
-      // Someone leaves the canary unmanaged.
-      await story.useConsole('sh', 'move-out');
-      await story.checkFollowUps();
-      await story.waitMinutes(10);
-      expect(await story.isHealthy()).toBe(false);
-
-      await story.useConsole('sh', 'takeover');
-      await story.checkFollowUps();
-      await story.waitMinutes(5);
-      await expectQuietWeekend(story);
-    }));
-
-  it('can be paused between two nights, and continues in the off-peak hours after Resume', () =>
-    runStory(
-      {
-        clusters: ['coupons', 'logistics'],
-        calendar: 'off-peak-ends',
-        durations: { takeoverMs: 2 * MINUTE },
-      },
-      async (story) => {
-        // The off-peak hours are 22:00 to 00:30, and no migration starts in their last 30 minutes.
-        await story.request();
-        await waitAndExpect(story, ['migrated', 'open'], { minutes: 10 });
-        await story.click('pause');
-        await expectQuietWeekend(story);
-
-        // It is now just after noon, so the next off-peak hours are ten hours away.
-        await story.click('resume');
-        await waitAndExpect(story, ['migrated', 'open']);
-        await story.waitHours(11);
-        expect(story.listStates()).toEqual(['migrated', 'migrated']);
-      },
-    ));
-
   it('can be paused before its canary has started, but not before its approval', () =>
     runStory({ clusters: ['coupons', 'logistics'] }, async (story) => {
       await story.submit({ hasCanary: true, startsInMinutes: 10 });

@@ -13,36 +13,8 @@ import { getFollowUpSeverity } from '../../src/domain/status/severity.ts';
 import { buildBatchInventory } from '../support/ocp/large-inventory.ts';
 import { UNTIL_REPAIRED } from '../support/stories/story.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
-import { fillForm } from '../support/world/actors/slack-user.ts';
-import { APPROVER, readTopic } from '../support/world/slack.ts';
-
-/** Requests the move-out of all clusters, and waits for the pause after the first. Returns the request's ID. */
-async function moveFirstClusterOut(trial: Trial): Promise<string> {
-  const migrations = trial.hz.state().clusters.map(({ name, obClusterId }) => [`${name}:${obClusterId}`]);
-  const form = { migrations: [], hasNoTarget: true, hasCanary: true };
-  await trial.getEngine().submitRequest(await fillForm(trial.world, form, migrations));
-  await trial.attempt('approve');
-  await trial.waitMinutes(2);
-
-  expect(trial.getStatus().phase).toBe('paused');
-  return trial.getStatus().id;
-}
-
-/** Returns a list that receives the text of each file that is uploaded from now on. */
-function recordUploads({ world }: Trial): string[] {
-  const uploads: string[] = [];
-  const { call } = world.slack;
-  world.slack.call = async (method, body) => {
-    if (body instanceof FormData) uploads.push(await new Blob([...body.values()]).text());
-    return call(method, body);
-  };
-  return uploads;
-}
-
-/** Counts the distinct backup directories in a text, and thus the strategies that it describes. */
-function countStorages(text: string): number {
-  return new Set(text.match(/\/obbackup\/shop\d+\/app\d+/g)).size;
-}
+import { readTopic } from '../support/world/slack.ts';
+import { countStorages, moveFirstClusterOut } from './summary-steps.ts';
 
 function readChecklist({ world }: Trial): string | undefined {
   return world.slack.messages.find((message) => readTopic(message)?.kind === 'checklist')?.blocks;
@@ -72,22 +44,6 @@ describe('the settings of the old strategies', () => {
       expect(await trial.slack.ask(`history ${id}`)).toContain('/obbackup/');
       expect((await trial.clickCard('summary'))?.text()).toContain('/obbackup/');
       expect(trial.world.journal.list('file')).toEqual([]);
-    }));
-
-  it('are sent as a file if 50 clusters have 20 each, for the command and for the button', () =>
-    runTrial({ inventory: buildBatchInventory(50, 20) }, async (trial) => {
-      const id = await moveFirstClusterOut(trial);
-      const uploads = recordUploads(trial);
-      const file = { user: APPROVER, name: `${id}-summary.txt` };
-
-      expect(await trial.slack.ask(`history ${id}`)).toContain(file.name);
-
-      // Only the card of an ended request has the button.
-      await trial.attempt('cancel');
-      expect((await trial.clickCard('summary'))?.text()).toContain(file.name);
-
-      expect(trial.world.journal.list('file')).toMatchObject([file, file]);
-      expect(uploads.map(countStorages)).toEqual([50 * 20, 50 * 20]);
     }));
 
   it('are left to the summary by a long checklist, and shown in part if Slack rejects the file', () =>

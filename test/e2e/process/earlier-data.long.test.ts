@@ -1,59 +1,53 @@
-/** The built program refuses an earlier version's data in a real database, and leaves it untouched. */
+/** The built program refuses an earlier version's data directory, and leaves it untouched. */
 
-import { createConnection } from 'mysql2/promise';
-import { expect, it } from 'vitest';
-import { openAsLeader } from '../../support/storage/backend-contract.ts';
-import { MARIADB, MYSQL, OCEANBASE } from '../../support/storage/database-server.ts';
-import { describeDatabase } from '../../support/storage/database-suite.ts';
+import { cp, mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
 import { snapshotDirectory } from '../../support/system/directory-snapshot.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
 import { EARLIER_DATA, REFUSAL, REFUSAL_CASES } from './earlier-data.ts';
 
-/** Only the storage is of interest, so nothing listens at these addresses. */
-const ENV = {
-  ...OFFLINE_SLACK,
-  OCP_NAMES: 'hz',
-  OCP_HZ_URL: 'http://127.0.0.1:1',
-  OCP_HZ_ACCESS_KEY_ID: 'AKID',
-  OCP_HZ_ACCESS_KEY_SECRET: 'very-secret-half',
-};
+const EARLIER_LEADERS_LEASE = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
 
-/** Copies the fixture into a database, and leaves the lease free for a command to take. */
-async function insertEarlierData(url: string): Promise<void> {
-  const { backend, close } = await openAsLeader(url);
-  for (const { name, bytes } of await snapshotDirectory(EARLIER_DATA)) {
-    if (bytes !== undefined) await backend.write(name, bytes);
-  }
-  await close();
+/** Creates a data directory with these files. With simulated OCPs, it is a subdirectory of MOVEOUT_DATA_DIR. */
+async function writeEarlierData(files: Readonly<Record<string, string>>) {
+  const parent = await createTempDir();
+  const directory = join(parent, 'example');
+  for (const folder of ['active', 'unfinished']) await mkdir(join(directory, folder), { recursive: true });
+  for (const [path, text] of Object.entries(files)) await writeFile(join(directory, path), text);
+  const env = { ...OFFLINE_SLACK, MOVEOUT_DATA_DIR: parent };
+  return { env, directory };
 }
 
-async function snapshotDatabase(url: string) {
-  const connection = await createConnection(url);
-  try {
-    const [tables] = await connection.query('show tables');
-    const [files] = await connection.query('select * from moveout_file order by path');
-    const [leases] = await connection.query('select * from moveout_lease');
-    return { tables, files, leases };
-  } finally {
-    connection.destroy();
-  }
-}
+describe('with the data of an earlier version', () => {
+  it.each(REFUSAL_CASES)(
+    'moveout $command with $key refuses the data of 5.0.0, exits with $code, and changes no file',
+    async ({ command, code, keyEnv }) => {
+      // A normal start would take the free lease, and remove the unfinished write.
+      const { env, directory } = await writeEarlierData({ 'lease-7': 'free', 'unfinished/write': '{' });
+      await cp(EARLIER_DATA, directory, { recursive: true });
+      const before = await snapshotDirectory(directory);
 
-for (const engine of [MARIADB, MYSQL, OCEANBASE]) {
-  describeDatabase(engine, (getServer) => {
-    it.each(REFUSAL_CASES)(
-      'moveout $command with $key refuses the data of 5.0.0, exits with $code, and changes no row',
-      async ({ command, code, keyEnv }) => {
-        const url = await getServer().createDatabase();
-        await insertEarlierData(url);
-        const before = await snapshotDatabase(url);
+      const bot = await startCommand(command, { ...env, ...keyEnv });
 
-        const bot = await startCommand(command, { ...ENV, ...keyEnv, MOVEOUT_DATABASE_URL: url });
+      await bot.waitForOutput(REFUSAL);
+      expect(await bot.exited).toMatchObject({ code });
+      expect(await snapshotDirectory(directory)).toEqual(before);
+    },
+  );
 
-        await bot.waitForOutput(REFUSAL);
-        expect(await bot.exited).toMatchObject({ code });
-        expect(await snapshotDatabase(url)).toEqual(before);
-      },
-    );
+  it('stops a standby without taking the lease once an earlier version has become the leader', async () => {
+    const { env, directory } = await writeEarlierData({ 'lease-1': EARLIER_LEADERS_LEASE });
+    const standby = await startCommand('start', env);
+    await standby.waitForOutput(/waiting for the leader lease/);
+
+    // The leader marks the data with its format.
+    await writeFile(join(directory, 'version'), '5');
+    const before = await snapshotDirectory(directory);
+
+    await standby.waitForOutput(REFUSAL);
+    expect(await standby.exited).toMatchObject({ code: 1 });
+    expect(await snapshotDirectory(directory)).toEqual(before);
   });
-}
+});

@@ -1,5 +1,5 @@
 /**
- * Plants each bug in turn, and expects its situation to violate its invariant. `simulation.test.ts` shows that the same
+ * Plants each bug in turn, and expects its situation to violate its invariant. `scenario-suite.ts` shows that the same
  * situation violates none without the bug.
  */
 import { expect, it } from 'vitest';
