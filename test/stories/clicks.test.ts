@@ -266,7 +266,7 @@ describe('a confirmation', () => {
         await modal.check('kinds', 'credential-import');
         await modal.uncheck('clusters', 'billing:1010');
         const error = await trial.submitModal(modal);
-        await modal.close();
+        if (error !== undefined) await modal.close();
         return error;
       }
 
