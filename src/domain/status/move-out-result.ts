@@ -17,8 +17,8 @@ import { listDeletedHostNames } from './progress-steps.ts';
 export interface MoveOutResult {
   /** Whether everything approved has happened, and only the work that follows every move-out is left. */
   readonly isSuccess: boolean;
-  /** Whether the source was to keep Moved Out records. `possible` if that is not certain for every cluster. */
-  readonly records: 'none' | 'possible' | 'retained';
+  /** Whether the source was to keep a Moved Out record. Moveout does not check whether it has. */
+  readonly mayHaveRecords: boolean;
   /** Moveout has seen these gone from the source. */
   readonly deletedHosts: readonly HostRef[];
   /** These were approved for deletion, but were not seen gone. */
@@ -46,7 +46,7 @@ export function deriveMoveOutResult(
   const isSuccess = isAllDone && problems.length === 0 && followUps.every(isExpectedAfterMoveOut);
   return {
     isSuccess,
-    records: classifyRecords(spec, clusterSpecs),
+    mayHaveRecords: clusterSpecs.some((clusterSpec) => mayHaveRecord(spec, clusterSpec)),
     deletedHosts,
     undeletedHosts,
     retainedHosts,
@@ -69,19 +69,11 @@ function subtractHosts(hosts: readonly HostRef[], excluded: readonly HostRef[]):
   return differenceBy(uniqBy(hosts, getId), excluded, getId);
 }
 
-function classifyRecords(
-  { proxies, keepClusterInfo }: RequestSpec,
-  clusterSpecs: readonly ClusterSpec[],
-): MoveOutResult['records'] {
-  if (!keepClusterInfo) return 'none';
+function mayHaveRecord({ proxies, keepClusterInfo }: RequestSpec, clusterSpec: ClusterSpec): boolean {
+  if (!keepClusterInfo) return false;
+  if (clusterSpec.hasUnknownProxyLinks) return true;
 
-  const hasRecord = (clusterSpec: ClusterSpec) =>
-    listServingProxies(proxies, getClusterKey(clusterSpec)).some(({ order }) => order === 'clusters-first');
-  if (clusterSpecs.every(hasRecord)) return 'retained';
-
-  // Moveout also asks for a record if it cannot read a cluster's links, but never for a standby.
-  const mayHaveRecord = clusterSpecs.some(
-    (clusterSpec) => hasRecord(clusterSpec) || clusterSpec.hasUnknownProxyLinks,
+  return listServingProxies(proxies, getClusterKey(clusterSpec)).some(
+    ({ order }) => order === 'clusters-first',
   );
-  return mayHaveRecord ? 'possible' : 'none';
 }

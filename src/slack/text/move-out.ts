@@ -6,8 +6,12 @@ import type { HostRef } from '../../domain/cluster/cluster-spec.ts';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
 import type { FollowUpKind } from '../../domain/events/follow-up-ref.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
-import type { MoveOutResult } from '../../domain/status/move-out-result.ts';
-import { isUnmanaged, listAffectedClusters, type RequestStatus } from '../../domain/status/status.ts';
+import {
+  isUnmanaged,
+  listAffectedClusters,
+  listPressingFollowUps,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
 import { formatFollowUpBriefs } from './follow-ups.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from './lists.ts';
@@ -17,17 +21,11 @@ import type { RequestView } from './view-context.ts';
 
 const MAX_NAMES = 3;
 
-const LISTING_STATES: Readonly<Record<MoveOutResult['records'], string>> = {
-  none: 'gone from the cluster list',
-  possible: 'gone from the cluster list or listed only as Moved Out',
-  retained: 'listed only as Moved Out',
-};
-
 /** Says what has changed in the source; `undefined` unless all clusters have moved out without a target. */
 export function formatSourceChanges({ moveOutResult, phase, clusters }: RequestStatus): string | undefined {
   if (moveOutResult === undefined || phase !== 'completed') return undefined;
 
-  const { records, deletedHosts, undeletedHosts, retainedHosts } = moveOutResult;
+  const { mayHaveRecords, deletedHosts, undeletedHosts, retainedHosts } = moveOutResult;
   const deleted = deletedHosts.length;
   const total = deleted + undeletedHosts.length + retainedHosts.length;
   const hosts = formatCount(total, 'host');
@@ -38,7 +36,10 @@ export function formatSourceChanges({ moveOutResult, phase, clusters }: RequestS
   // Once a cluster has been taken over or is no longer watched, the source may list it again.
   if (!clusters.every(isUnmanaged)) return deletion && `${deletion} from the inventory.`;
 
-  const listing = `${selectPlural(clusters.length, 'It is', 'They are')} ${LISTING_STATES[records]}`;
+  const state = mayHaveRecords
+    ? 'gone from the cluster list or listed only as Moved Out'
+    : 'gone from the cluster list';
+  const listing = `${selectPlural(clusters.length, 'It is', 'They are')} ${state}`;
   return `${compact([listing, deletion]).join(', and ')}.`;
 }
 
@@ -49,6 +50,21 @@ export function formatMoveOutSteps(view: RequestView): string[] {
     listAffectedClusters(status, [followUp]).some(isUnmanaged),
   );
   return compact([formatTakeoverStep(status, beforeTakeover), ...formatFollowUpBriefs(view, afterTakeover)]);
+}
+
+/** Says briefly what the clusters lack after a successful move-out. The card has the next step. */
+export function formatMoveOutImpact(view: RequestView): string[] {
+  const { status } = view;
+  const unmanaged = status.clusters.filter(isUnmanaged);
+  if (unmanaged.length === status.clusters.length) return ['Monitoring and backups are off.'];
+
+  const afterTakeover = listPressingFollowUps(status).filter(
+    (followUp) => !listAffectedClusters(status, [followUp]).some(isUnmanaged),
+  );
+  return compact([
+    unmanaged.length > 0 && `Monitoring and backups are off for ${formatClusters(unmanaged, MAX_NAMES)}.`,
+    ...formatFollowUpBriefs(view, afterTakeover),
+  ]);
 }
 
 function formatTakeoverStep(status: RequestStatus, followUps: readonly FollowUp[]): string | undefined {

@@ -111,8 +111,9 @@ export function describeStep({ kind, hosts = [] }: ProgressStep, { status }: Req
   const source = `OCP ${status.source}`;
   const target = `OCP ${status.target}`;
   const deletion = `hosts from ${source}'s inventory (the servers keep running)`;
-  const { records = 'none' } = status.moveOutResult ?? {};
-  const departure = records === 'none' ? `Gone from ${source}'s cluster list` : `Moved out of ${source}`;
+  const departure = status.moveOutResult?.mayHaveRecords
+    ? `Moved out of ${source}`
+    : `Gone from ${source}'s cluster list`;
 
   const texts: Record<ProgressStep['kind'], StepTexts> = {
     preflight: ['Preflight checks passed', 'Running preflight checks', 'Run preflight checks'],

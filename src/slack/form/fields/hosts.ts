@@ -169,7 +169,12 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
     return [renderHostCheckboxes(form, hosts, retainedAddresses)];
   }
 
-  // There are too many for checkboxes. Without a target, the user selects the exceptions: the hosts to keep.
+  // There are too many for checkboxes, so the first hosts are named. The card's Details has them all.
+  const names = hosts
+    .filter(({ address }) => !retainedAddresses.includes(address))
+    .map((host) => formatHostName(host, hosts));
+
+  // Without a target, the user selects the exceptions: the hosts to keep.
   if (form.takeoverRequirements === undefined) {
     const field = {
       id: HOSTS_BLOCK_ID,
@@ -178,13 +183,10 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
       optional: true,
     };
     const select = buildMultiSelect('retained-hosts', hosts.map(toHostOption), retainedAddresses);
-    return [buildSection(countText), buildInput(field, select)];
+    const list = names.length > 0 && `Unless you keep them below: ${formatNames(names)}`;
+    return [...buildSections(compact([countText, list]), { maxBlocks: 2 }), buildInput(field, select)];
   }
 
-  // With a target, the first hosts are only named. The card's Details has them all.
-  const names = hosts
-    .filter(({ address }) => !retainedAddresses.includes(address))
-    .map((host) => formatHostName(host, hosts));
   const reason = formatDeletionReason(form.takeoverRequirements.ocp, hosts);
   const warning = retainedAddresses.length > 0 && formatDamageWarning(form, 'an offline host that stays');
   return buildSections(compact([countText, formatNames(names), reason, warning]), { maxBlocks: 2 });

@@ -111,7 +111,7 @@ export function renderCriticalLine(requests: readonly ListedRequest[]): KnownBlo
   if (worst?.severity !== 'critical') return [];
 
   const line = `${worst.line}. Run \`/moveout status\` to see what to do.`;
-  return [buildSection(compact([line, worst.fallbackWarning]).join('\n'))];
+  return [buildSection(compact([line, worst.fallbackWarning]).join(' '))];
 }
 
 /** Builds the entry of the follow-ups that can wait. After a successful move-out, it says what the card says. */

@@ -14,7 +14,7 @@ describe('a plain move-out', () => {
 
     expect(status).toMatchObject({
       severity: 'none',
-      moveOutResult: { isSuccess: true, records: 'none', deletedHosts: [{ name: 'payments-a1' }] },
+      moveOutResult: { isSuccess: true, mayHaveRecords: false, deletedHosts: [{ name: 'payments-a1' }] },
     });
     expect(getFollowUpSeverity(status)).toBe('warning');
   });
@@ -47,13 +47,13 @@ describe('a plain move-out', () => {
     expect(builder.cancel().status.moveOutResult?.isSuccess).toBe(false);
   });
 
-  it("is no success while an OBProxy's follow-up is open, and leaves a record for that OBProxy", () => {
+  it("is no success while an OBProxy's follow-up is open, and may leave a record for that OBProxy", () => {
     const { status } = buildExample('follow-up-obproxy-move', 'single', {
       ...NO_TARGET,
       keepClusterInfo: true,
     }).view;
 
-    expect(status.moveOutResult).toMatchObject({ isSuccess: false, records: 'retained' });
+    expect(status.moveOutResult).toMatchObject({ isSuccess: false, mayHaveRecords: true });
   });
 
   it('may leave a record if the links to OBProxies were unknown', () => {
@@ -62,6 +62,6 @@ describe('a plain move-out', () => {
       .approve()
       .migrate();
 
-    expect(status.moveOutResult?.records).toBe('possible');
+    expect(status.moveOutResult?.mayHaveRecords).toBe(true);
   });
 });

@@ -2,6 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { formatFollowUpBriefs, formatFollowUpItems } from '../../../../src/slack/text/follow-ups.ts';
 import { collectOpenWork, renderAttention } from '../../../../src/slack/views/commands/open-work.ts';
+import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
+import { formatDailyReminder } from '../../../../src/slack/views/thread/daily-reminder.ts';
+import { formatChecklist, formatFinalMessage } from '../../../../src/slack/views/thread/timeline.ts';
 import { buildExample, type ExampleName, listExamples } from '../../../support/views/example-requests.ts';
 
 const ended = listExamples(['single']).filter(({ view }) => view.status.endedAt !== undefined);
@@ -21,6 +24,27 @@ describe('a safety warning', () => {
 
     expect(warned).not.toHaveLength(0);
     expect(lost.map(({ title }) => title)).toEqual([]);
+  });
+
+  it.each<{ outcome: string; name: ExampleName; places: string[] }>([
+    { outcome: 'succeeded', name: 'follow-up-unmanaged', places: ['checklist'] },
+    {
+      outcome: 'failed to delete a host',
+      name: 'moved-out-with-undeleted-host',
+      places: ['checklist', 'result', 'reminder', 'summary'],
+    },
+  ])('about the Delete button is in $places after a plain move-out has $outcome', ({ name, places }) => {
+    const { view } = buildExample(name);
+    const texts = {
+      checklist: formatChecklist(view).text,
+      result: formatFinalMessage(view).text,
+      reminder: formatDailyReminder(view, '').text,
+      summary: formatSummary(view).join(),
+    };
+
+    const warned = Object.entries(texts).filter(([, text]) => text.includes('Never click Delete'));
+
+    expect(warned.map(([place]) => place)).toEqual(places);
   });
 
   it.each<{ place: string; name: ExampleName }>([
