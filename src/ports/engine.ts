@@ -149,10 +149,13 @@ export interface ActionResult {
 export interface SecretCheck extends Pick<RequestSpec, 'migrations'> {
   readonly prompts: TakeoverPrompts;
   readonly secrets: RequestSecrets;
-  /** The form's spec. With it, passwords come from MOVEOUT_PASSWORD_COMMAND if that is set. */
-  readonly spec?: RequestSpec;
-  /** The request whose stored secrets supply what was not entered. */
-  readonly requestId?: string;
+  /**
+   * Where the inputs were entered. What was not entered comes from MOVEOUT_PASSWORD_COMMAND for the form, if that is
+   * set, and from the request's stored secrets for an action.
+   */
+  readonly origin:
+    | { readonly kind: 'form'; readonly spec: RequestSpec }
+    | { readonly kind: 'action'; readonly requestId: string };
 }
 
 /** The result of a {@link SecretCheck}. It contains no stored password. */

@@ -250,3 +250,13 @@ export function needsPreparation({ history, knownLocations, destination, operati
 export function listSpecsInSource({ clusterSpecs, knownLocations }: Migration): readonly ClusterSpec[] {
   return clusterSpecs.filter((clusterSpec) => knownLocations[getClusterKey(clusterSpec)] === 'source');
 }
+
+/**
+ * Returns the open operation of a migration for which OCP has started a task.
+ *
+ * @throws If there is no such operation.
+ */
+export function requireTaskOperation({ operation }: MigrationState): TaskOperation {
+  if (operation.kind !== 'task') throw new Error('the operation has no task');
+  return operation;
+}

@@ -34,19 +34,17 @@ interface ClusterVerdict {
  * @throws {OcpError} If the OCP is unreachable.
  */
 export async function checkSecrets(engine: EngineContext, input: SecretCheck): Promise<SecretCheckResult> {
-  const { prompts, migrations, spec, requestId } = input;
+  const { prompts, migrations, origin } = input;
   const { readPassword, secretStore } = engine;
   const client = getOcpByName(engine, prompts.ocp);
 
-  // There are two callers: the form for a new request passes its `spec`, and the dialog of a recovery action passes a
-  // `requestId`. Passwords that the user has not entered come from `readPassword` for the form, which runs
-  // MOVEOUT_PASSWORD_COMMAND if that is set, and from the request's stored secrets for an action.
-  const usesPasswordCommand = spec !== undefined && readPassword !== undefined;
+  // Add the passwords that the user has not entered.
+  const usesPasswordCommand = origin.kind === 'form' && readPassword !== undefined;
   const provided = usesPasswordCommand
-    ? await fetchProvidedPasswords(readPassword, spec, migrations.flat(), input.secrets)
+    ? await fetchProvidedPasswords(readPassword, origin.spec, migrations.flat(), input.secrets)
     : undefined;
   const newSecrets = mergeSecrets(provided?.secrets ?? {}, input.secrets);
-  const stored = requestId === undefined ? {} : await loadRequestSecrets(secretStore, requestId);
+  const stored = origin.kind === 'action' ? await loadRequestSecrets(secretStore, origin.requestId) : {};
   const secrets = mergeSecrets(stored, newSecrets);
 
   const precheckCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {

@@ -55,7 +55,8 @@ export async function submitForm(
 
   // The target's precheck reveals a wrong password now, while the clusters are still safe in the source.
   const { requester, migrations } = spec;
-  const check = await checkCredentials(slack, requester, { prompts, migrations, spec, secrets }).catch(
+  const origin = { kind: 'form', spec } as const;
+  const check = await checkCredentials(slack, requester, { prompts, migrations, origin, secrets }).catch(
     (error: unknown): CredentialCheck => ({
       kind: 'refused',
       response: rejectTarget(form, toFailure(error)),

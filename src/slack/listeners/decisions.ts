@@ -190,7 +190,8 @@ async function verifyPasswords(
   const hasEnteredPassword = (key: string) =>
     enteredSecrets['root@sys']?.[key] !== undefined || enteredSecrets['proxyro@sys']?.[key] !== undefined;
   const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
-  const check = { prompts, migrations, secrets: enteredSecrets, requestId: decision.id };
+  const origin = { kind: 'action', requestId: decision.id } as const;
+  const check = { prompts, migrations, secrets: enteredSecrets, origin };
 
   const outcome = await checkCredentials(slack, decision.userId, check).catch((error: unknown) => {
     // The secrets are checked again before the takeover, so an unreachable OCP does not block the decision.

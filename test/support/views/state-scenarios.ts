@@ -1,6 +1,7 @@
 import type { FollowUp } from '../../../src/domain/follow-up/follow-up.ts';
+import type { Pause } from '../../../src/domain/request/request.ts';
 import type { ProblemCode } from '../../../src/domain/status/problem.ts';
-import type { Pause, RequestPhase } from '../../../src/domain/status/status.ts';
+import type { RequestPhase } from '../../../src/domain/status/status.ts';
 import { buildTask } from '../domain/clusters.ts';
 import { GRACE } from '../domain/requests.ts';
 import {

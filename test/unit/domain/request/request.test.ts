@@ -102,7 +102,7 @@ describe('the pause of a request', () => {
   it('records who paused it and when, even before the last approval', () => {
     const { request } = buildRequest({ requiredApprovals: 2 }).approve().atMinute(5).pause();
 
-    expect(request.paused).toEqual([{ by: GRACE, at: isoAtMinute(5) }]);
+    expect(request.paused).toEqual([{ reason: 'operator', by: GRACE, since: isoAtMinute(5) }]);
   });
 
   it('ends with one Resume, even if both a user and downtime have caused it', () => {
@@ -115,13 +115,13 @@ describe('the pause of a request', () => {
   it('is started by Moveout when a migration is rolled back', () => {
     const { request } = buildBatch().approve().moveOut().atMinute(30).end('rolled-back');
 
-    expect(request.paused).toEqual([{ by: 'moveout', at: isoAtMinute(30), migration: 0 }]);
+    expect(request.paused).toEqual([{ reason: 'after-failure', since: isoAtMinute(30), migrationIndex: 0 }]);
   });
 
   it('is started by Moveout when a migration in progress is handed off, and names that migration', () => {
     const { request } = buildBatch().approve().nextMigration().moveOut().atMinute(30).end('handed-off');
 
-    expect(request.paused).toEqual([{ by: 'moveout', at: isoAtMinute(30), migration: 1 }]);
+    expect(request.paused).toEqual([{ reason: 'after-failure', since: isoAtMinute(30), migrationIndex: 1 }]);
   });
 
   it.each(['not-migrated', 'handed-off'] as const)(
@@ -153,14 +153,18 @@ describe('the pause of a request', () => {
       const builder = buildBatch({ pauseAfterFirst: true }).approve().end('not-migrated');
       builder.nextMigration().moveOut().takeOver().atMinute(30).end('migrated');
 
-      expect(builder.request.paused).toEqual([{ by: ADA, at: isoAtMinute(30), migration: 1 }]);
+      expect(builder.request.paused).toEqual([
+        { reason: 'canary', since: isoAtMinute(30), migrationIndex: 1 },
+      ]);
     });
 
     it('starts after the first move-out if there is no target', () => {
       const builder = buildBatch({ pauseAfterFirst: true, target: undefined }).approve();
       builder.moveOut().atMinute(30).end('moved-out');
 
-      expect(builder.request.paused).toEqual([{ by: ADA, at: isoAtMinute(30), migration: 0 }]);
+      expect(builder.request.paused).toEqual([
+        { reason: 'canary', since: isoAtMinute(30), migrationIndex: 0 },
+      ]);
     });
 
     it('starts even if all other migrations are blocked, because they may start later', () => {
@@ -168,7 +172,9 @@ describe('the pause of a request', () => {
       builder.nextMigration().stall({ reason: 'blocked' });
       builder.nextMigration().atMinute(30).migrate();
 
-      expect(builder.request.paused).toEqual([{ by: ADA, at: isoAtMinute(30), migration: 2 }]);
+      expect(builder.request.paused).toEqual([
+        { reason: 'canary', since: isoAtMinute(30), migrationIndex: 2 },
+      ]);
     });
 
     it('does not start again after the second successful migration', () => {

@@ -62,7 +62,10 @@ async function prepareCheck({
   const prompts = await fetchRecoveryPrompts(engine, request, sh, inputsFor);
   const migrations = [[PAYMENTS_SPEC], [LOYALTY_SPEC]];
   const check = (input: Partial<SecretCheck>) =>
-    checkSecrets({ ...engine, readPassword }, { requestId: id, migrations, prompts, secrets: {}, ...input });
+    checkSecrets(
+      { ...engine, readPassword },
+      { origin: { kind: 'action', requestId: id }, migrations, prompts, secrets: {}, ...input },
+    );
   return { check, sh };
 }
 
@@ -137,11 +140,12 @@ describe('a stored password', () => {
 
 describe('a password command that knows only the root passwords', () => {
   const spec = { ...EXAMPLE_SPEC, proxied: [LOYALTY] };
+  const origin = { kind: 'form', spec } as const;
 
   it('supplies those, and gets only the proxied cluster rejected for lack of a proxyro password', async () => {
     const { check } = await prepareCheck();
 
-    const result = await check({ spec });
+    const result = await check({ origin });
 
     expect(result).toMatchObject({
       secrets: { 'root@sys': CORRECT_PASSWORDS },
@@ -152,7 +156,7 @@ describe('a password command that knows only the root passwords', () => {
   it("gets the proxied cluster rejected if only the other cluster's proxyro password was entered", async () => {
     const { check } = await prepareCheck();
 
-    const result = await check({ spec, secrets: { 'proxyro@sys': { [PAYMENTS]: 'entered' } } });
+    const result = await check({ origin, secrets: { 'proxyro@sys': { [PAYMENTS]: 'entered' } } });
 
     expect(result.rejections).toMatchObject([{ cluster: LOYALTY }]);
   });
@@ -160,7 +164,7 @@ describe('a password command that knows only the root passwords', () => {
   it("is enough if the proxied cluster's proxyro password was entered", async () => {
     const { check } = await prepareCheck();
 
-    const result = await check({ spec, secrets: { 'proxyro@sys': { [LOYALTY]: 'entered' } } });
+    const result = await check({ origin, secrets: { 'proxyro@sys': { [LOYALTY]: 'entered' } } });
 
     expect(result).toMatchObject({ wrongPasswords: [], rejections: [] });
   });
@@ -168,7 +172,7 @@ describe('a password command that knows only the root passwords', () => {
   it('is overridden by an entered password, even a wrong one', async () => {
     const { check } = await prepareCheck();
 
-    const result = await check({ spec, secrets: { 'root@sys': { [PAYMENTS]: 'wrong' } } });
+    const result = await check({ origin, secrets: { 'root@sys': { [PAYMENTS]: 'wrong' } } });
 
     expect(result.wrongPasswords).toMatchObject([
       { cluster: PAYMENTS, account: 'root@sys', isOmitted: false },

@@ -66,7 +66,8 @@ describe('20 forms that a user submits in parallel', () => {
     const form = buildForm([[buildClusterFacts(), buildClusterFacts({ name: 'crm' })]], 'sh');
     const prompts = form.takeoverRequirements;
     assert(prompts);
-    const check = { prompts, migrations: [], secrets: { 'root@sys': { 'orders:1002': 'a guess' } } };
+    const origin = { kind: 'action', requestId: 'any' } as const;
+    const check = { origin, prompts, migrations: [], secrets: { 'root@sys': { 'orders:1002': 'a guess' } } };
     const slack = await createIdleSlack();
     Object.assign(slack.engine, { checkSecrets });
 
