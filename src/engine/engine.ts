@@ -21,8 +21,8 @@ import { checkSecrets } from './takeover/secret-check.ts';
 export function createEngine(context: EngineContext): Engine {
   const { requestStore, ocps } = context;
 
-  // A client's `recent` has variants of its reads that may return a response up to two seconds old. `display` is the
-  // context with those variants. It serves the queries that only fill a list or a form, never a check or a decision.
+  // Queries that fill a list or a form may use cached lists, even to preselect clusters or to choose the form's inputs.
+  // The preflight checks and the migrations never do.
   const cachingClients = ocps.map((client) => ({ ...client, ...client.recent }));
   const display = { ...context, ocps: cachingClients };
 

@@ -44,7 +44,8 @@ export function selectNextMigration({
   );
   if (memberIndex >= 0) return memberIndex;
 
-  // A blocked migration does not delay the others. If all are blocked, the request needs an operator.
+  // A blocked migration does not delay the others. If all are blocked, the request needs attention, but Moveout keeps
+  // checking them, so one may still start without an operator.
   const readyIndex = migrations.findIndex(isReadyToStart);
   return readyIndex >= 0 ? readyIndex : 'operator';
 }

@@ -168,7 +168,7 @@ async function fetchProxyLinks(
   const fromRecord = cluster.obproxyClusters ?? [];
   const proxyClusters = uniq([...fromList, ...fromRecord].map(({ name }) => name));
 
-  // The record's field is not documented, so it is taken to be complete only if it names an OBProxy.
+  // OCP's reference only shows the record's field in a sample, so it counts as complete only if it names an OBProxy.
   const isListComplete = proxies?.every(({ areLinksUnknown }) => !areLinksUnknown);
   if (isListComplete || fromRecord.length > 0) return { proxyClusters };
   return { proxyClusters, hasUnknownProxyLinks: true };

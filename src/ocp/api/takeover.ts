@@ -62,7 +62,7 @@ export function createTakeoverApi(
   return {
     /**
      * See "Perform a takeover precheck on an OceanBase cluster":
-     * https://github.com/oceanbase/ocp-doc/blob/66fdd1abe3e6446c4361bb9dba85fa3ed56f848f/en-US/1900.reference-guide/200.api-reference/500.cluster-management/718.takeover-precheck.md
+     * https://github.com/oceanbase/ocp-doc/blob/5ed7a7a7e0d42c81f299d569e54e33ed87dcd923/en-US/1900.reference-guide/200.api-reference/500.cluster-management/718.takeover-precheck.md
      */
     async precheckTakeover(params) {
       const path = `${CLUSTERS_PATH}/takeOverPreCheck`;
