@@ -1,13 +1,17 @@
 /**
- * `npm run pictures`: takes the docs' screenshots of the demo, the form, a pending card and a multi-cluster thread.
+ * `npm run pictures`: takes the docs' screenshots of the demo, both forms, a pending card and a multi-cluster thread.
  * `npm run pictures -- --gallery <directory> [--only <pattern>]` draws the gallery's samples instead.
  */
 
-import { parseArgs } from 'node:util';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs, parseEnv } from 'node:util';
 import type { Browser } from 'playwright-core';
+import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { selectClusters, submitMigrationForm } from '../support/app/app-harness.ts';
 import { launchBrowser } from '../support/browser/browser.ts';
-import { spawnBot } from '../support/process/bot-process.ts';
+import { spawnBot, type WatchedProcess } from '../support/process/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
@@ -19,11 +23,51 @@ const { values } = parseArgs({ options: { gallery: { type: 'string' }, only: { t
 const browser = await launchBrowser();
 try {
   if (values.gallery === undefined) {
+    await drawInstallationPicture(browser);
     await drawDemoPicture(browser);
     await drawReadmePictures(browser);
   } else await drawGallery(browser, values.gallery, new RegExp(values.only ?? ''));
 } finally {
   await browser.close();
+}
+
+/** Draws the form of an installed bot, which reaches Slack and its OCPs over the network and has no export endpoint. */
+async function drawInstallationPicture(browser: Browser): Promise<void> {
+  const dataDir = await mkdtemp(join(tmpdir(), 'moveout-pictures-'));
+  const slack = await startSlackSimulator({
+    manifest: await readFile('manifest.yml', 'utf8'),
+    pageDir: 'dist/page',
+  });
+  const ocps = spawnBot({ OCP_PORT: '0' }, { args: ['simulate-ocp'] });
+  let bot: WatchedProcess | undefined;
+  try {
+    await ocps.waitForOutput(/OCP_SH_CREDENTIAL_EXPORT/);
+    bot = spawnBot({
+      ...parseEnv(ocps.stdout()),
+      OCP_HZ_CREDENTIAL_EXPORT: 'console',
+      OCP_SH_CREDENTIAL_EXPORT: 'console',
+      SLACK_BOT_TOKEN: slack.botToken,
+      SLACK_APP_TOKEN: slack.appToken,
+      SLACK_API_URL: slack.apiUrl,
+      MOVEOUT_CHANNEL: 'C0ONCALL',
+      MOVEOUT_APPROVERS: 'U0GRACE',
+      MOVEOUT_DATA_DIR: dataDir,
+    });
+    await bot.waitForOutput(/"message":"ready"/);
+
+    const page = await browser.newPage({ viewport: { width: 1_300, height: 1_900 }, deviceScaleFactor: 2 });
+    await page.goto(`${slack.url}?as=U0ADA`);
+    await new UserDriver(slack.url, 'U0ADA').runCommand('/moveout payments');
+    const form = page.getByRole('dialog');
+    await form.getByLabel('Reason').fill(REASON);
+    await form.screenshot({ path: 'docs/images/installed-form.png' });
+  } finally {
+    bot?.kill('SIGTERM');
+    await bot?.exited;
+    ocps.kill('SIGTERM');
+    await slack.stop();
+    await rm(dataDir, { recursive: true });
+  }
 }
 
 /** Draws the whole page during a takeover, below the card of an earlier migration. */
