@@ -51,7 +51,6 @@ export interface AppOptions {
 
 /** A Moveout process that is ready. */
 export interface RunningApp extends Pick<OcpClientPool, 'createPanel'> {
-  /** What the Slack listeners call. */
   readonly engine: Engine;
   /** The engine's stores and state, for inspection. */
   readonly context: EngineContext;
@@ -93,7 +92,6 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   const monitor = await startMonitoring(config, storage, { log, internalErrors }, timeouts.monitorCacheMs);
   shutdownHooks.push(monitor.close);
 
-  // A standby process waits here until it gets the lease.
   const { stores, damagedFiles } = await createStorage(storage, log, onFatalError);
 
   const openClients = options.openOcps ?? openOcps;
@@ -146,7 +144,6 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   shutdownHooks.push(await startHeartbeat(context));
   await slackApp.connect(STARTUP_WAIT_MS, onFatalError);
 
-  // The follow-ups are checked now, and then every hour.
   void refreshFollowUps(context);
   shutdownHooks.push(
     (options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(context), config.calendar.timezone),

@@ -55,7 +55,6 @@ export async function startMonitoring(
   const metrics = createMetrics();
   const onInternalError = (error: unknown) => internalErrors.report('monitoring', error);
 
-  // There is no status report until `serveStatus` supplies the engine, and none without the lease.
   let loadReport: (() => Promise<StatusReport>) | undefined;
   const serverOptions = {
     host,

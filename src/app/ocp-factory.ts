@@ -67,7 +67,7 @@ export async function openOcps(
   };
 }
 
-/** Routes every method of the client through `intercept`, except the cached, display-only reads in `recent`. */
+/** Routes every method of the client through `intercept`, except those in `recent`. */
 export function interceptOcpCalls(intercept: CallInterceptor, client: OcpClient): OcpClient {
   return new Proxy(client, {
     get(target, name) {

@@ -103,7 +103,6 @@ export interface SlackAppOptions {
 
 /** The Slack app with all listeners registered. */
 export interface SlackApp {
-  /** What the listeners call. */
   readonly engine: Engine;
   readonly socketMonitor: SocketMonitor;
   /** Updates a request's Slack messages, and returns when to update them next. */

@@ -68,7 +68,6 @@ export async function createStorage(
   }
 }
 
-/** Waits for the lease, and then opens the stores. A damaged file is skipped, and logged once. */
 async function loadStoresAsLeader(
   { backend, lease, secretStore }: StorageConnection,
   log: Logger,

@@ -36,7 +36,9 @@ export async function runDoctor(): Promise<void> {
   process.stdout.write(formatReport(results), () => process.exit(exitCode));
 }
 
-/** Runs all checks, and masks the secrets in their results. If the configuration is invalid, that is the only result. */
+/**
+ * Runs all checks, and masks the secrets in their results. If the configuration is invalid, that is the only result.
+ */
 async function diagnose(): Promise<readonly CheckResult[]> {
   let config: Config;
   try {

@@ -1,4 +1,4 @@
-/** `moveout simulate-ocp`: serves two simulated OCPs over HTTP, and prints the settings that connect Moveout to them. */
+/** `moveout simulate-ocp`: serves two simulated OCPs over HTTP, and prints the settings for connecting to them. */
 import { mkdir } from 'node:fs/promises';
 import { ConfigError } from '../config/env.ts';
 import { formatEnvLine } from '../config/env-file.ts';
@@ -41,7 +41,7 @@ async function startServers(): Promise<void> {
     log: createLogger('info', writeToStderr),
   });
 
-  // Each OCP gets its own server, on consecutive ports. With port 0, the system chooses a free one for each.
+  // With port 0, the system chooses a free port for each server.
   const settings = ['OCP_NAMES=hz,sh'];
   for (const [index, simulator] of [hz, sh].entries()) {
     simulator.start();

@@ -64,7 +64,6 @@ function writePlainLine(line: string): void {
   writeToStderr(text.replaceAll(/(?!\n)\p{Cc}/gu, ' '));
 }
 
-/** Starts the bot in the configured Slack workspace, or else together with the Slack simulator. */
 async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[]): Promise<void> {
   const onFatalError = (error: unknown) => exitWithError('Moveout has stopped. ', error);
 
@@ -95,7 +94,6 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   const { channel, ocpPanelUrl } = slack;
   const { engine, context, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
 
-  // If the OCPs are simulated too, the Slack simulator shows a panel that stands in for their consoles.
   const loadFollowUps = async () => (await engine.loadActiveRequests()).flatMap(listFollowUps);
   const checkFollowUps = () => refreshFollowUps(context);
   if (createPanel !== undefined) slack.showOcpPanel(createPanel({ loadFollowUps, checkFollowUps }));

@@ -29,7 +29,6 @@ import { findUnknownSettings } from './unknown-settings.ts';
 
 /** Moveout's validated settings. docs/configuration.md describes the variables that they come from. */
 export interface Config {
-  /** The time zone, the off-peak hours and the freezes. */
   readonly calendar: Calendar;
   /** The ID of the Slack channel for requests. It may be undefined only with the Slack simulator. */
   readonly channel: string | undefined;
@@ -120,10 +119,7 @@ export function isDatabaseUrl(text: string): boolean {
   return protocol === 'mysql:' && hostname !== '' && /^\/[^@]+$/.test(pathname) && hash === '';
 }
 
-/**
- * Allows only the `ssl` option. The driver ignores unknown options, so another spelling would silently
- * disable TLS.
- */
+/** Allows only the `ssl` option. The driver ignores unknown options, so another spelling would silently disable TLS. */
 function hasSupportedDatabaseOptions(text: string): boolean {
   if (!text.includes('?')) return true;
   if (!/^[^?]*\?ssl=(\{|%7B)[^&]*(\}|%7D)$/i.test(text)) return false;
@@ -179,7 +175,6 @@ export const SETTING_NAMES: readonly string[] = Object.keys(envSchema.shape);
 export function loadConfig(env: Environment = process.env): Config {
   const variables = normalizeEnv(env);
 
-  // The proxy variables are also accepted in lower case.
   const proxyName = 'HTTPS_PROXY' in variables ? 'HTTPS_PROXY' : 'https_proxy';
   const input = {
     ...variables,
@@ -262,7 +257,6 @@ function findQuotedSettings(env: Environment, ocpNames: readonly string[]): stri
     .flatMap((name) => describeLeftoverQuotes(name, env[name]) ?? []);
 }
 
-/** Returns the Slack connection settings, or undefined if the simulator is to be used. */
 function toSlackConfig(settings: z.infer<typeof envSchema>): SlackSettings | undefined {
   const { SLACK_BOT_TOKEN: botToken, SLACK_APP_TOKEN: appToken, HTTPS_PROXY: url } = settings;
   if (botToken === undefined || appToken === undefined) return undefined;

@@ -118,7 +118,6 @@ export function parseEnvFile(file: string, text: string): Assignment[] {
   return assignments;
 }
 
-/** Parses one line. `earlier` holds the assignments above it, because a name may be set only once. */
 function parseLine(line: string, earlier: readonly Assignment[]): EnvFileLine {
   // These problems affect comments too, so they are checked first.
   for (const [pattern, problem] of LINE_PROBLEMS) {

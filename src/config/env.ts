@@ -119,7 +119,6 @@ export function createIntegerSchema(min: number, max: number): z.ZodType<number,
     .refine((number) => number >= min && number <= max, message);
 }
 
-/** Creates a schema for strings that match `pattern`. `message` is a clause that follows the setting's name. */
 export function createPatternSchema(pattern: RegExp, message: string): z.ZodString {
   return z.string().regex(pattern, message);
 }

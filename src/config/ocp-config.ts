@@ -48,7 +48,7 @@ export const OCP_SETTING_SUFFIXES: readonly string[] = Object.keys(ocpEnvSchema.
 /** The value of OCP_NAMES that selects two simulated OCPs with example clusters. */
 export const EXAMPLE_OCP_NAMES = 'example';
 
-/** The result of {@link loadOcpConfigs}. All lists are empty if simulators are used. */
+/** All lists are empty if simulators are used. */
 export interface LoadedOcpConfigs {
   /** The names in OCP_NAMES, including those of OCPs with invalid settings. */
   readonly names: readonly string[];

@@ -25,7 +25,6 @@ export function findUnknownSettings(
     ...[...ocpNames, ...findUnlistedOcps(env, ocpNames)].flatMap(listOcpSettingNames),
   ]);
 
-  // A name is checked only if it has one of these prefixes, and is compared with the settings that share it.
   const namespaces = [
     { prefix: 'MOVEOUT_', names: settingNames },
     ...ocpNames.map((ocpName) => ({

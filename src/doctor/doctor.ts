@@ -30,7 +30,6 @@ export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCh
   const isLeader = leader !== undefined;
   const slackChecks = createSlackSection(options);
 
-  // These results name storage locations and OCPs, which in Slack only channel members may see.
   const storageChecks =
     backend === undefined ? [TEMPORARY_STORAGE_CHECK] : createStorageChecks(backend, isLeader);
   const membersOnlyChecks = [

@@ -68,7 +68,6 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
   if (hasSeveralOcps && !isPractice) {
     const takeoverChecks = ocps.map((client, index) => ({
       name: `Takeover permission in OCP ${client.name}`,
-      // Only this OCP's own reads must pass first.
       requires: readChecks.slice(index, index + 1),
       run: () => checkTakeoverPermission(client),
     }));
@@ -270,7 +269,6 @@ export async function findReadProblems(client: OcpClient): Promise<readonly stri
     if (parseError !== undefined) problems.add(`Moveout could not read a backup strategy: ${parseError}`);
   };
 
-  // The map keeps one cluster of each version.
   const clusterIdByVersion = new Map(clusters.map((cluster) => [cluster.obVersion, cluster.id]));
   await Promise.all([...clusterIdByVersion.values()].map(probeCluster));
   return [...problems];

@@ -91,7 +91,7 @@ export function logFailedChecks(results: readonly CheckResult[], log: Logger): v
   }
 }
 
-/** Creates a check that turns Slack's errors into advice. `token` names the setting whose token the check uses. */
+/** Creates a check that turns Slack's errors into advice. */
 function createCheck(
   name: string,
   run: DiagnosticCheck['run'],

@@ -12,7 +12,6 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
   const isDatabase = backend.location.startsWith('mysql://');
   const setting = isDatabase ? 'MOVEOUT_DATABASE_URL' : 'MOVEOUT_DATA_DIR';
 
-  // Every failure should name the setting to check.
   const explain = (error: unknown): never => {
     if (!(error instanceof StorageError) || error.message.includes(setting)) throw error;
     throw new CheckFailedError(`${error.message} Check ${setting}.`);

@@ -9,7 +9,6 @@ export function cacheByKey<T>(
     const cached = entries.get(key);
     if (cached !== undefined && getMonotonicMs() - cached.createdAtMs < ttlMs) return cached.value;
 
-    // The promise is cached before it settles, so that concurrent callers share it.
     const entry = { createdAtMs: getMonotonicMs(), value: load(key) };
     entries.set(key, entry);
 

@@ -57,7 +57,6 @@ export function runChecks(
   async function runCheck(check: DiagnosticCheck): Promise<CheckResult> {
     const { name, requires = [], addressSettings = 'the address', timeoutMs = CHECK_TIMEOUT_MS, run } = check;
 
-    // Wait for the prerequisites. If one does not work, this check would only report the same cause again.
     for (const prerequisite of requires) {
       const kind = (await results.get(prerequisite.name))?.kind;
       if (kind !== 'passed' && kind !== 'warning') {
@@ -82,7 +81,6 @@ export function runChecks(
   return Promise.all(results.values());
 }
 
-/** Groups the results by kind. */
 export function groupResults(
   results: readonly CheckResult[],
 ): Record<'failed' | 'warnings' | 'passed' | 'skipped', CheckResult[]> {

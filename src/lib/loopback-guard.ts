@@ -7,7 +7,7 @@ import { isIP } from 'node:net';
  * rebinding. `Origin`, if present, must match it, which prevents cross-site requests.
  */
 export function isTrustedRequest({ headers: { host, origin } }: IncomingMessage): boolean {
-  // Remove the port, and the brackets around an IPv6 address: `[::1]:3000` becomes `::1`.
+  // For example, `[::1]:3000` becomes `::1`.
   const hostname = host?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? 'localhost';
 
   const isHostTrusted = hostname === 'localhost' || isIP(hostname) !== 0;

@@ -28,7 +28,7 @@ export function createMasker(secrets: readonly string[]): (line: string) => stri
   // An empty pattern would match everywhere, while `(?!)` matches nowhere.
   const anySecret = new RegExp(patterns.length > 0 ? patterns.join('|') : '(?!)', 'giu');
 
-  // `$1` keeps the prefix of a token, such as `xoxb-`, which shows what was masked.
+  // The prefix of a token, such as `xoxb-`, is kept to show what was masked.
   return (line) => line.replace(anySecret, MASK).replace(SECRET_PATTERN, `$1${MASK}`);
 }
 

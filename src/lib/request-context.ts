@@ -1,4 +1,3 @@
-/** Tracks the request that the current asynchronous work belongs to, for the log. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 
 /** Holds the ID of the current migration request, which the logger adds to each line. */

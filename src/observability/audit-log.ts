@@ -24,7 +24,6 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
     if (type === 'paused' && actor === 'moveout') write(actor, 'pause', allClusters);
   }
 
-  // The decisions that these events have added are those after the request's previous event.
   const previousSeq = request.seq - events.length;
   for (const decision of decisions.filter(({ seq }) => seq > previousSeq)) {
     write(decision.by, decision.action, listCoveredClusters(decision, request), describeDecision(decision));

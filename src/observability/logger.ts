@@ -26,7 +26,9 @@ const STRUCTURAL_FIELDS = [
   'version',
 ];
 
-/** Writes at once, or keeps the line in memory while a pipe is full. After an error, as on a full disk, it is dropped. */
+/**
+ * Writes at once, or keeps the line in memory while a pipe is full. After an error, as on a full disk, it is dropped.
+ */
 export function writeToStderr(line: string): void {
   process.stderr.write(line);
 }

@@ -40,7 +40,6 @@ const STATUS_GAUGES = [
   },
 ];
 
-/** The Prometheus metrics of this process. */
 export interface Metrics {
   readonly registry: Registry;
   /** Makes a call to Slack or an OCP, and records its duration and whether it has succeeded. */

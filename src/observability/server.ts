@@ -21,7 +21,6 @@ interface MonitorServerOptions {
   readonly host: string;
   readonly port: number;
   readonly checks: readonly HealthCheck[];
-  /** How long each response is cached. */
   readonly monitorCacheMs: number;
   isLeader(): boolean;
   /** Loads the body of `/status`; `undefined` on a standby process, and until startup has finished. */
@@ -128,7 +127,8 @@ async function runHealthChecks(options: MonitorServerOptions) {
         message: new CheckFailedError('No response within 2 seconds.'),
       });
     } catch (error) {
-      // A bug's message goes only to the log. A bug also fails the whole response, even in a check that is not critical.
+      // A bug's message goes only to the log. A bug also fails the whole response, even in a check that is not
+      // critical.
       const isInternal = !(error instanceof OperationalError);
       if (isInternal) options.onInternalError(error);
       faults[name] = isInternal ? 'An internal error occurred. Check the log.' : formatError(error);

@@ -15,7 +15,7 @@ const STACK_LOCATION_PATTERN = /(file:\/\/\S+\.js):(\d+):(\d+)/g;
 /** A burst of errors shares one parsed map, and the garbage collector frees it afterward. */
 const parsedMaps = new Map<string, WeakRef<SourceMap>>();
 
-/** Replaces each location in a bundle with one such as `src/engine/migration/reconciler.ts:71:5`, and leaves the others unchanged. */
+/** Replaces each location in a bundle with one such as `src/main.ts:16:3`, and leaves the others unchanged. */
 export function mapStack(stack: string): string {
   return stack.replace(STACK_LOCATION_PATTERN, (location, url: string, line: string, column: string) => {
     if (!url.startsWith(BUNDLE_DIRECTORY)) return location;

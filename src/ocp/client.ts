@@ -21,7 +21,6 @@ const LIST_CACHE_MS = 2_000;
 /** The version is cached only briefly, because an OCP may be upgraded while Moveout runs. */
 const VERSION_CACHE_MS = 5 * 60_000;
 
-/** An `OcpClient` together with a function that closes its connections. */
 export interface OcpClientHandle {
   readonly client: OcpClient;
   close(): Promise<void>;
@@ -37,7 +36,6 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
   const fetchCachedVersion = withCache(VERSION_CACHE_MS, () => fetchVersion(api));
   const hasMoveOutOptions = async () => hasCapability(await fetchCachedVersion(), 'hasMoveOutOptions');
 
-  // The lists are read anew for every call. Only the reads in `recent`, which are for display, share them briefly.
   const lists = createListFetchers(api);
   const cacheLists = (ttlMs: number): OcpListFetchers => ({
     clusters: withCache(ttlMs, lists.clusters),
@@ -46,7 +44,6 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
   });
   const recentLists = cacheLists(LIST_CACHE_MS);
 
-  // A caller may pass any object as a scope. All calls with the same object read each list only once.
   const listsByScope = new WeakMap<object, OcpListFetchers>();
   function getScopedLists(scope?: object): OcpListFetchers | undefined {
     if (scope === undefined) return undefined;

@@ -66,7 +66,6 @@ export async function fetchAllPages<T extends object>(
   return records;
 }
 
-/** Creates the error for a list that is incomplete or changed while it was read. */
 export function createIncompleteListError({ connection }: OcpHttpClient, path: string): OcpError {
   const message = `OCP ${connection.name} returned an incomplete list (${path}). Try again.`;
   return new OcpError({ message, ocp: connection.name }, { outcome: 'unknown' });

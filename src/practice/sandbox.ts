@@ -37,7 +37,6 @@ export interface SandboxOptions {
   /** How long each simulated subtask takes. */
   readonly subtaskDurationMs: number;
   readonly clock: Clock;
-  /** Measures backoff. Changes to the system time do not affect it. */
   readonly monotonicClock: Clock;
   readonly log: Logger;
   /** Called for every request to a real OCP. */
@@ -48,7 +47,6 @@ export interface SandboxOptions {
 interface Sandboxes {
   readonly ocps: readonly OcpClient[];
   stop(): Promise<void>;
-  /** Creates the panel in which the Slack simulator shows the sandboxes. */
   readonly createPanel: OcpPanelFactory;
 }
 
@@ -89,7 +87,6 @@ async function openSandbox(
   const realOcp = createOcpHttpClient(connection, { monotonicClock, onCall });
   const name = `practice-${connection.name}`;
 
-  // The simulator starts with the real OCP's clusters, hosts and OBProxies, and keeps its state in memory.
   const onWriteError = (error: unknown) =>
     log.error(`the practice copy of OCP ${connection.name} could not save its state`, describeError(error));
   const backend: OcpBackend = await openOcpBackend({
@@ -106,7 +103,6 @@ async function openSandbox(
     getPeers: () => backends.filter((other) => other !== backend),
   });
 
-  // A read may fetch details from the real OCP. A write is only logged, and the simulator then carries it out.
   const readThrough = createReadThrough(realOcp, backend);
   const transport = createInProcessTransport(backend, async (call) => {
     if (call.method === 'GET') return readThrough(call);

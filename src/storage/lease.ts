@@ -99,7 +99,6 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
     }
     lastHolder = holder;
 
-    // The lease is free if no one holds it, or if its holder has not renewed it for a whole TTL.
     const isFree = holder === undefined || startedAt - holderChangedAt >= ttlSeconds;
     if (!isFree || !(await store.tryAcquire())) return LEASE_HELD_REASON;
 
@@ -110,7 +109,6 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
   async function acquire(callbacks: LeaseCallbacks): Promise<void> {
     let lastReason = '';
     while (true) {
-      // An outage of the storage is one more reason to wait.
       let isOutage = false;
       const reason = await attemptAcquire(callbacks).catch((error: unknown) => {
         if (!(error instanceof StorageUnavailableError)) throw error;
@@ -121,7 +119,6 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
         return error.message;
       });
 
-      // This process is the leader now. The renewals continue in the background.
       if (reason === undefined) {
         void renewPeriodically(callbacks);
         return;
@@ -140,8 +137,7 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
       await sleep(renewalIntervalMs, undefined, { ref: false, signal }).catch(() => undefined);
       if (signal.aborted) return;
 
-      // After a storage error, the result is `undefined`, and the next round tries again. The lease is not given up,
-      // because other processes may be unable to take it as well.
+      // The lease is not given up after a storage error, because other processes may be unable to take it as well.
       const startedAt = uptime();
       const isRenewed = await store
         .renew()

@@ -5,12 +5,11 @@ import { openFilesystemStorage } from './backends/filesystem.ts';
 import type { StorageHandle } from './storage-handle.ts';
 
 /**
- * Opens a storage backend. Writing requires the lease, and reading does not. Wrap the backend in
- * `withSignatures` to sign records.
+ * Opens a storage backend. Writing requires the lease, and reading does not. Wrap the backend in `withSignatures` to
+ * sign records.
  *
  * @param location A directory or a `mysql://` URL.
- * @param options `secret` is the key or bot token that all processes must share. `ttlSeconds` is the lease's
- * TTL.
+ * @param options.secret The key or bot token that all processes must share.
  */
 export async function openStorage(
   location: string,

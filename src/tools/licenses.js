@@ -25,7 +25,7 @@ export function completeLicenseFiles(directory, sbomPath, pageSbomPath) {
   const pageSbom = JSON.parse(readFileSync(pageSbomPath, 'utf8'));
   sbom.components.push(...pageSbom.components, ...FONTS.map((font) => toComponent(directory, font)));
   writeFileSync(sbomPath, `${JSON.stringify(sbom, undefined, 2)}\n`);
-  // A set, because some packages are installed in several folders.
+  // Some packages are installed in several folders, so duplicates are removed.
   const sections = new Set([sbom.metadata.component, ...sbom.components].map(formatLicense));
   writeFileSync(`${directory}/licenses.txt`, [...sections].join('\n\n'));
 }

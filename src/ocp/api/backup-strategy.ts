@@ -23,10 +23,7 @@ const backupStorageSchema = z.looseObject({
   storageUrl: z.string(),
 });
 
-/**
- * The settings needed to create a backup strategy. Storage IDs are dropped, because they are specific to
- * one OCP.
- */
+/** The settings needed to create a backup strategy. Storage IDs are dropped, because they are specific to one OCP. */
 const backupSettingsSchema = z.object({
   backupMode: z.string(),
   obBackupScheduleConfig: backupScheduleSchema,

@@ -53,7 +53,6 @@ export function createListFetchers(api: OcpHttpClient): OcpListFetchers {
   };
 }
 
-/** Creates the `OcpClient` methods that read clusters and hosts from the possibly cached lists of a scope. */
 export function createClusterApi(
   api: OcpHttpClient,
   getLists: (scope?: object) => OcpListFetchers,
@@ -215,7 +214,6 @@ function listStandbys(entry: ApiCluster, allClusters: readonly ApiCluster[]): Cl
     const listed = allClusters.find(({ id }) => id === standby.id);
     if (listed !== undefined && isMovedOut(listed)) return [];
 
-    // The primary may name a standby only by its ID. The standby's own entry then supplies the rest.
     const { name, obClusterId } = { ...listed, ...standby };
     // A standby that cannot be identified is left out. OCP itself rejects the move-out of its primary (OBE11015).
     return name === undefined || obClusterId === undefined ? [] : [{ name, obClusterId }];

@@ -11,7 +11,6 @@ import type { OcpHttpClient } from '../http/http-client.ts';
 import { isHtml, isOcpResponse, tryParseJson } from '../http/response.ts';
 import type { RawResponse } from '../http/transport.ts';
 
-/** Creates the `OcpClient` members that export credentials and explain how to import them. */
 export function createCredentialApi(
   api: OcpHttpClient,
 ): Pick<OcpClient, 'formatImportInstructions' | 'needsManualExport' | 'exportCredentials'> {
@@ -74,10 +73,7 @@ export function resolveExportEndpoint(
   return { path, query: Object.fromEntries(new URLSearchParams(query)) };
 }
 
-/**
- * Whether a response can be an encrypted file. One that contains the key is not, because anyone could open
- * it.
- */
+/** Whether a response can be an encrypted file. One that contains the key is not, because anyone could open it. */
 function isEncrypted(file: Buffer, key: string): boolean {
   return file.length > 0 && tryParseJson(file) === undefined && !isHtml(file) && !file.includes(key);
 }

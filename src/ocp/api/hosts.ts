@@ -7,7 +7,6 @@ import { fetchFirstPage } from '../pagination.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { HOSTS_PATH, toInventoryHost } from './clusters.ts';
 
-/** Creates the `OcpClient` methods that list an OCP's remaining resources and delete hosts. */
 export function createHostApi(
   api: OcpHttpClient,
   lists: OcpListFetchers,

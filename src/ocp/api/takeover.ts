@@ -54,7 +54,6 @@ function listServerMessages({ ip, result }: z.infer<typeof precheckServerSchema>
   return result.valid || result.messages.length > 0 ? result.messages : [`Server ${ip} failed the precheck.`];
 }
 
-/** Creates the `OcpClient` methods that precheck and start a takeover and list the options for new hosts. */
 export function createTakeoverApi(
   api: OcpHttpClient,
   lists: OcpListFetchers,

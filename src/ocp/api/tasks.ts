@@ -31,11 +31,6 @@ type TaskApi = Pick<
   | 'abortTask'
 >;
 
-/**
- * Creates the `OcpClient` methods that start a move-out and that read and control tasks.
- *
- * @param hasMoveOutOptions Whether this OCP version accepts per-host options for a move-out.
- */
 export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promise<boolean>): TaskApi {
   /** The response is ignored, because the next observation of the task shows the effect. */
   async function postTaskAction(path: string): Promise<void> {
@@ -135,7 +130,6 @@ function isRolledBack(subtasks: readonly ApiSubtask[]): boolean {
 }
 
 function toSubtask({ tags = [], timeout: timeoutSeconds, ...record }: ApiSubtask): Subtask {
-  // Only a subtask that works on a single host gets a `host`.
   const [host, ...otherHosts] = tags.flatMap(({ svrIp }) => svrIp ?? []);
   return {
     ...record,
@@ -146,10 +140,7 @@ function toSubtask({ tags = [], timeout: timeoutSeconds, ...record }: ApiSubtask
   };
 }
 
-/**
- * Sorts each subtask after its upstreams. Neither `seriesId` nor OCP's array order reflects execution
- * order.
- */
+/** Sorts each subtask after its upstreams. Neither `seriesId` nor OCP's array order reflects execution order. */
 function sortTopologically(subtasks: readonly ApiSubtask[]): readonly ApiSubtask[] {
   const visited = new Set<ApiSubtask>();
   const ordered: ApiSubtask[] = [];

@@ -16,12 +16,10 @@ export interface CallProblem {
 
 /** What the log says about a failed call. All secrets in it are masked. */
 interface CallProblemFields {
-  /** OCP's error code. */
   readonly code: string | undefined;
   readonly error: string;
   /** The ID under which OCP logged the request. */
   readonly traceId: string | undefined;
-  /** The fields that could not be parsed. */
   readonly fields: string | undefined;
 }
 
@@ -47,8 +45,8 @@ interface FinishedCall {
 /**
  * Creates a function that turns a call into its log entry.
  *
- * A rejection is not a warning, because OCP also says "there is none" that way. Moveout polls, so a read
- * that keeps failing is logged at `debug`.
+ * A rejection is not a warning, because OCP also says "there is none" that way. Moveout polls, so a read that keeps
+ * failing in the same way is logged at `debug`.
  */
 export function createCallDescriber(connection: OcpConnection): (call: FinishedCall) => OcpCallLogEntry {
   const lastFailuresByRequest = new Map<string, string>();
@@ -67,12 +65,10 @@ export function createCallDescriber(connection: OcpConnection): (call: FinishedC
     const mask = createResponseMasker(connection, extractSecrets(request.body));
     const details = describeProblem(problem, response, mask);
 
-    // A request that fails in the same way as last time keeps its usual level.
     const failure = [entry.status, details.code, details.fields].join();
     if (lastFailuresByRequest.get(requestKey) === failure) return { ...entry, ...details };
     lastFailuresByRequest.set(requestKey, failure);
 
-    // A new failure is raised to `info`, or to `error` if Moveout did not understand the response.
     const isUnparsable = details.fields !== undefined;
     return { ...entry, ...details, level: isUnparsable ? 'error' : 'info' };
   };

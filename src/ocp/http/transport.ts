@@ -33,10 +33,7 @@ const CONNECT_TIMEOUT_MS = 5_000;
 
 type TransportLimits = Readonly<Record<'maxResponseBytes' | 'readRetryDelayMs', number>>;
 
-/**
- * Creates the network transport for one OCP. It retries GET requests after transient errors, but never
- * POSTs.
- */
+/** Creates the network transport for one OCP. It retries GET requests after transient errors, but never POSTs. */
 export function createTransport(
   connection: OcpConnection,
   { maxResponseBytes, readRetryDelayMs }: TransportLimits,
@@ -69,8 +66,7 @@ export function createTransport(
 
       try {
         const pendingResponse = request(url, { dispatcher, method, headers, body, signal });
-        // undici ignores the signal until it is connected, which a proxy can delay, so pTimeout also watches
-        // it.
+        // undici ignores the signal until it is connected, which a proxy can delay, so pTimeout also watches it.
         const response = await pTimeout(pendingResponse, { milliseconds: Number.POSITIVE_INFINITY, signal });
         return {
           status: response.statusCode,
@@ -108,8 +104,7 @@ function buildRequest(connection: OcpConnection, { method, path, query = {}, bod
   try {
     const canonicalQuery = toCanonicalQuery(query);
     const search = canonicalQuery === '' ? '' : `?${canonicalQuery}`;
-    // The URL is concatenated rather than resolved, because a path starting with `//` would resolve to
-    // another host.
+    // The URL is concatenated rather than resolved, because a path starting with `//` would resolve to another host.
     const url = new URL(`${baseUrl.origin}${prefix}${path}${search}`);
 
     const body = data === undefined ? null : Buffer.from(JSON.stringify(data));

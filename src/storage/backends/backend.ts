@@ -33,7 +33,6 @@ export function withWriteVerification(backend: StorageBackend): StorageBackend {
       backend.write(path, content).catch(async (error: unknown) => {
         if (!(error instanceof WriteOutcomeUnknownError)) throw error;
 
-        // If the file has the new content, the write has succeeded. Otherwise, it has failed with the original error.
         unverifiedWrites.set(path, error);
         const stored = await read(path);
         if (!stored?.equals(Buffer.from(content))) throw error.cause;

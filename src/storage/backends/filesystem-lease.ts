@@ -72,7 +72,7 @@ export function createFilesystemLeaseStore(
       return false;
     }
 
-    // Clean up after earlier leaders. Without the staging directory, a write that one of them has begun cannot finish.
+    // Without the staging directory, a write that an earlier leader has begun cannot finish.
     const olderGenerations = (await listLeaseGenerations(directory)).filter(
       (generation) => generation <= lastReadGeneration,
     );
@@ -141,7 +141,7 @@ async function readMachineId(directory: string): Promise<string> {
 async function tryLock(file: fs.FileHandle): Promise<boolean> {
   // The child gets the file as its descriptor 3. The lock belongs to the open file, so it outlasts the child.
   const flock = spawn('flock', ['-n', '3'], {
-    // Do not pass on our environment: it holds secrets.
+    // Moveout's environment holds secrets, so it is not passed on.
     env: {},
     stdio: ['ignore', 'ignore', 'ignore', file.fd],
   });

@@ -47,15 +47,15 @@ export function createFilesystemBackend(
 
     write: (path, content) =>
       writeQueue.add(async () => {
-        // Write the content to a staging file. If that fails, the stored file is certainly unchanged. The lease is
-        // checked last, because it may be lost while a slow disk is writing.
+        // If staging fails, the stored file is certainly unchanged. The lease is checked last, because it may be lost
+        // while a slow disk is writing.
         await wrapDiskErrors(path, 'written', async () => {
           for (const file of [stagingPath, toFullPath(path)]) await ensurePrivateDirectory(dirname(file));
           await fs.writeFile(stagingPath, content, { mode: 0o600, flush: true });
           await assertLeaseHeld();
         });
 
-        // Move it into place. After an error here, the stored file may have either content.
+        // After an error here, the stored file may have either content.
         await wrapDiskErrors(path, 'written', async () => {
           await replaceFile(stagingPath, toFullPath(path));
           await syncDirectory(dirname(toFullPath(path)));

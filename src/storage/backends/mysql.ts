@@ -42,7 +42,7 @@ export function openMysqlStorage(url: string, options: LeaseOptions): StorageHan
   };
 }
 
-/** Creates a backend that keeps each file in a row of `moveout_file`. Its writes fail unless `holderId` has the lease. */
+/** Creates a backend that keeps each file in a row of `moveout_file`. Writes fail unless `holderId` has the lease. */
 function createMysqlBackend(
   withConnection: ConnectionRunner,
   holderId: string,
@@ -70,7 +70,6 @@ function createMysqlBackend(
       await lockLease(connection);
       await connection.query(sql, values);
 
-      // If the commit fails or times out, the flag stays set.
       isCommitInDoubt = true;
       await connection.commit();
       isCommitInDoubt = false;
