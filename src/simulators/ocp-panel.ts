@@ -38,7 +38,6 @@ export interface PanelTask {
 
 /** A cluster in one OCP's list, or an unmanaged cluster. */
 export interface PanelCluster {
-  /** `name:obClusterId`. */
   readonly key: string;
   /** OCP's status, such as `RUNNING` or `MOVINGOUT`. An unmanaged cluster has its last known status. */
   readonly status: string;

@@ -1,7 +1,4 @@
-/**
- * Acceptance tests for the requirements that depend on settings: off-peak hours and multiple approvals. Ada,
- * Grace and Linus are in the channel, and Olga is not.
- */
+/** Acceptance tests for the requirements that depend on settings: off-peak hours and multiple approvals. */
 
 import { DateTime } from 'luxon';
 import { expect, it } from 'vitest';

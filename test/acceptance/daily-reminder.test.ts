@@ -24,7 +24,6 @@ it('At 09:00 open follow-ups are reported (with the real node-cron and a control
   await ada.waitForReply(card, (_reply, text) => text.includes('@U0ADA') && text.includes('payments'));
   const fetchReplies = () => ada.fetchReplies(card.channel, card.ts);
 
-  // The reminder is due at the next 09:00.
   const todayAtNine = DateTime.fromObject({ hour: 9 }, { zone });
   const reminderTime = todayAtNine.plus({ days: todayAtNine > DateTime.now() ? 0 : 1 }).toJSDate();
   // Let the thread settle, so that any later reply is the reminder.
@@ -38,7 +37,6 @@ it('At 09:00 open follow-ups are reported (with the real node-cron and a control
   await app.reconcile(card);
   expect(await fetchReplies()).toHaveLength(earlierReplies.length);
 
-  // At 09:00, a new reply names the cluster, and mentions the requester and the approver.
   vi.setSystemTime(reminderTime);
   const reminder = await ada.waitForReply(card, ({ ts }) => earlierReplies.every((reply) => reply.ts !== ts));
   for (const expected of ['@U0ADA', '@U0GRACE', 'payments']) {

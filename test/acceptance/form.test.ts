@@ -1,7 +1,6 @@
 /**
- * Acceptance tests for the request form. Ada requests clusters of OCP hz, and OCP sh is the preselected
- * target. A modal without a submit button is a notice that the cluster cannot be requested.
- * `faults.inject` applies a fault to the next call with that name, or to as many as its last argument says.
+ * Acceptance tests for the request form. Ada requests clusters of OCP hz, and OCP sh is the preselected target. A modal
+ * without a submit button is a notice that the cluster cannot be requested.
  */
 
 import { afterAll, expect, it } from 'vitest';

@@ -1,13 +1,8 @@
 /**
- * Acceptance tests for a migration, from approval to completion. Ada requests clusters of OCP hz, Grace
- * approves, and OCP sh is the target if there is one.
+ * Acceptance tests for a migration, from approval to completion. Ada requests clusters of OCP hz, Grace approves, and
+ * OCP sh is the target if there is one.
  *
- * A cluster has three hosts, such as `billing-a1`, `billing-b1` and `billing-c1`, unless a test says
- * otherwise. `listHostNames` lists those that OCP hz still has. A card offers `summary` and
- * `close-follow-ups` once its request has ended.
- *
- * `faults.inject` applies a fault to the next call with that name, or to as many as its last argument says.
- * `openMoveOutForm` and `submitMoveOutForm` choose no target, and `submitMigrationForm` keeps OCP sh.
+ * A cluster has three hosts, such as `billing-a1`, `billing-b1` and `billing-c1`, unless a test says otherwise.
  */
 
 import { Decrypter } from 'age-encryption';
@@ -141,7 +136,6 @@ it('A host that runs another service has no box and stays', async () => {
   ]);
   expect(targetForm.text()).toMatch(/obproxy_history.*archive-2024-c1/);
 
-  // No host is deleted while Moveout waits for the OBProxy's move-out.
   await submitMigrationForm(fresh.ada);
   const card = await waitForCardAction(fresh.ada, 'approve', 'archive_2024');
   await clickCardAction(fresh.grace, card, 'approve');
@@ -171,7 +165,6 @@ it('The target takes a cluster over only after its online hosts were deleted fro
   expect(app.listHostNames('payments')).toHaveLength(3);
   await waitForCardIcon(ada, SEVERITY_ICONS.critical, card);
 
-  // An operator overrides the wait.
   await clickCardAction(ada, await waitForCardAction(ada, 'take-over-anyway', card), 'take-over-anyway');
   await (await waitForConfirmation(ada, 'take-over-anyway')).submit();
   await waitForCardAction(ada, 'summary', card);
@@ -225,7 +218,6 @@ it("View Task shows OCP's task and its subtasks", async () => {
   await clickCardAction(grace, card, 'approve');
   const stalledCard = await waitForCardAction(ada, 'retry', card);
 
-  // The modal has the task's ID, its name and its subtasks in order, and marks the failed subtask.
   const task = app.getOcpState().tasks.at(-1)?.record;
   const moveOutModal = await openCardModal(ada, stalledCard, 'task');
   expect(moveOutModal.text()).toContain(String(task?.id));
@@ -284,7 +276,6 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
       .some((line) => line.includes('▶') && secondSubtask !== undefined && line.includes(secondSubtask)),
   );
 
-  // Once OCP reports the failure, the same message names the offline host.
   faults.clear();
   await ada.waitForUpdate(progress, /🚨 .*loyalty-b1/);
 
@@ -314,7 +305,6 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   await expect.poll(fetchNewestProgress).toMatch(/^(> )?[▶❌🚨]/mu);
   const doneBefore = countDoneSteps(await fetchNewestProgress());
 
-  // Once the cluster has disappeared from the list, more steps are done, and none is left open.
   isListed = false;
   await waitForCardAction(ada, 'close-follow-ups', card);
   await expect.poll(() => fetchNewestProgress().then(countDoneSteps)).toBeGreaterThan(doneBefore);

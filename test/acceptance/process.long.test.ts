@@ -65,7 +65,6 @@ it('After a kill at any of these steps and a restart, the migration continues an
     await killAndRestart();
   }
 
-  // The migration ends, and each OCP has exactly one task: the source's move-out and the target's takeover.
   await waitForCardAction(ada, 'summary', card);
   expect(hz.state().tasks).toHaveLength(1);
   expect(sh.state().tasks).toHaveLength(1);

@@ -1,8 +1,4 @@
-/**
- * Clicks on an alert, through Bolt. Ada requests, Grace approves, and a guest may not operate a request.
- *
- * `faults.inject` applies a fault to the next call with that name, or to as many as its last argument says.
- */
+/** Clicks on an alert, through Bolt. Ada requests, Grace approves, and a guest may not operate a request. */
 
 import { afterAll, describe, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';

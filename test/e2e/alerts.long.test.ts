@@ -31,11 +31,9 @@ describe('a change of the channel', () => {
 
     await app.restart('G0DBA');
 
-    // The open card is posted again, and its new thread asks Grace for her approval.
     const card = await ada.waitForMessage('G0DBA', (message) => listCardActions(message).includes('approve'));
     await ada.waitForReply(card, /@U0GRACE/);
 
-    // A click on the old copy refers Linus to the new channel.
     expect(await clickAndReadDenial(linus, ephemeralCard, 'details')).toContain('#G0DBA');
 
     // The card of a finished request stays in the previous channel, so the history links there.
@@ -43,7 +41,6 @@ describe('a change of the channel', () => {
     const history = await ada.waitForMessage('G0DBA', /coupons/);
     expect(JSON.stringify(history.blocks)).toMatch(/<http[^>]*C0ONCALL[^>]*\|MO-/);
 
-    // The new card works: after its approval, the move-out runs to its end.
     await clickCardAction(grace, card, 'approve');
     await waitForCardAction(ada, 'close-follow-ups', card);
   });

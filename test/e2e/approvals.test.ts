@@ -34,7 +34,7 @@ const { ada, grace, linus } = app;
 
 describe('a deployment with allowlists and off-peak hours', () => {
   it('denies the form to a user who is not in MOVEOUT_REQUESTERS, and logs the denial', async () => {
-    // Grace may only approve. A modal without a submit button is a notice.
+    // Grace may only approve.
     const modal = await openForm(grace, 'payments');
 
     expect(app.log()).toMatch(/"message":"denied".*U0GRACE.*open form.*not-on-allowlist/);
@@ -60,11 +60,9 @@ describe('a deployment with allowlists and off-peak hours', () => {
     expect(confirmation.text()).toContain(OFF_PEAK_START);
     await confirmation.submit();
 
-    // One of two approvals is not enough, so the card still offers Approve.
     await ada.waitForReply(card, /Grace Hopper/);
     expect(listCardActions(await ada.refetchMessage(card))).toContain('approve');
 
-    // The second approval schedules the request, which can still be canceled.
     await clickCardAction(linus, card, 'approve');
     expect(getMessageText(await ada.waitForReply(card, new RegExp(PHASE_ICONS.scheduled)))).toContain(
       OFF_PEAK_START,

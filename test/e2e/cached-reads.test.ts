@@ -1,7 +1,4 @@
-/**
- * Lists and forms may show cached OCP responses. Decisions never use them. An OCP client's `recent` methods
- * are the cached ones, and each call to them is reported to `onCachedRead`.
- */
+/** Lists and forms may show cached OCP responses. Decisions never use them. */
 
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';

@@ -1,8 +1,8 @@
 /**
  * Decommissioning an OCP: one request for 50 clusters with 60-character names fits Slack's limits.
  *
- * OCP hz has 53 clusters of three hosts each. Their names start with their number, from `00-xxx…` to
- * `52-xxx…`, and each key is the name with `:1`. Cluster 00 is OPERATING, so only the other 52 can move.
+ * OCP hz has 53 clusters of three hosts each. Their names start with their number, from `00-xxx…` to `52-xxx…`. Cluster
+ * 00 is OPERATING, so only the other 52 can move.
  */
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -77,14 +77,12 @@ const getPasswordField = (clusterNumber: number) => `root@sys ${names[clusterNum
 
 describe('a request for many clusters', () => {
   it('takes 50 of the 52 eligible clusters, which is its limit, and leaves the other two for the next one', async () => {
-    // Select All checks 50 clusters, and names the OPERATING one as left out.
     const picker = await openForm(ada);
     await picker.click(BUTTONS.selectAll);
     await picker.waitForField(FIELDS.selection);
     expect(picker.listChecked(FIELDS.selection)).toHaveLength(50);
     expect(picker.text()).toContain('00-x');
 
-    // The form fetches each cluster once, and shows the name `07_` with its underscore.
     await submitFilledPicker(picker);
     const form = await waitForForm(ada);
     const listClusterFetches = () =>
@@ -93,7 +91,6 @@ describe('a request for many clusters', () => {
     expect(new Set(listClusterFetches()).size).toBe(50);
     expect(form.text()).toMatch(/ 07_\W+08-x/);
 
-    // Changing the target does not fetch the clusters again.
     await selectNoTarget(form);
     await selectTarget(form, 'sh');
     await form.waitForField(FIELDS.rootPassword);
@@ -148,7 +145,6 @@ describe('a request for many clusters', () => {
     const card = await waitForCardAction(ada, 'approve', '6 clusters');
     expect(failedLogins).toBe((5 + 1) * HOSTS_TRIED);
 
-    // After a cancellation, Request Again opens the form with all six clusters.
     await clickCardAction(ada, card, 'cancel');
     await clickCardAction(ada, await waitForCardAction(ada, 'request-again', card), 'request-again');
     const reopenedForm = await waitForForm(ada);

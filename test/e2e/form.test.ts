@@ -1,7 +1,6 @@
 /**
- * The request form for clusters in OCP hz, through Bolt. OCP sh is preselected as the target, and has no
- * clusters yet. Only a form that can be submitted has the field for the confirmation phrase.
- * `faults.inject` applies a fault to the next call with that name, or to as many as its last argument says.
+ * The request form for clusters in OCP hz, through Bolt. OCP sh is preselected as the target, and has no clusters yet.
+ * Only a form that can be submitted has the field for the confirmation phrase.
  */
 
 import { afterAll, describe, expect, it } from 'vitest';
@@ -74,7 +73,6 @@ describe('the request form', () => {
     await fillRequestForm(form);
     await form.submit();
 
-    // The card names coupons as left out, and the request has only the other two.
     const card = await waitForCardAction(ada, 'approve', 'billing');
     expect(getMessageText(card)).toContain('coupons');
     expect((await app.getStatus(card)).clusters.map(({ key }) => key)).toEqual([

@@ -1,7 +1,4 @@
-/**
- * The monitoring port of a running bot. `/healthz` is `degraded` if only an OCP cannot be read, and `failing`
- * for any other fault. Its response names each failed check.
- */
+/** The monitoring port of a running bot. */
 
 import { describe, expect, it, vi } from 'vitest';
 import { CheckFailedError } from '../../src/ports/errors.ts';
@@ -28,7 +25,6 @@ describe('the health of a running bot', () => {
     await controls.setApp({ bot_token: 'valid' });
     await expectHealth(/"ok"/);
 
-    // Neither OCP can be read.
     listClusters.mockRejectedValue(new CheckFailedError('Down.'));
     await expectHealth(/degraded.*ocp hz.*ocp sh/s);
 
@@ -36,7 +32,6 @@ describe('the health of a running bot', () => {
     listClusters.mockRejectedValueOnce(new TypeError());
     await expectHealth(/failing.*"internal errors"/s);
 
-    // The socket is cut, and Slack refuses to open another.
     await controls.injectFault({
       kind: 'fail',
       method: 'apps.connections.open',

@@ -47,7 +47,6 @@ describe('Moveout', () => {
   });
 
   it('refers a user outside the channel to it, reveals nothing, and grants access once they have joined', async () => {
-    // The form and the list only name the channel, and App Home omits the request.
     await olga.runCommand('/moveout payments', 'C0GENERAL');
     await (await olga.waitForView(/#C0ONCALL/)).close();
     expect(await runSubcommandAs(olga, 'list', 'C0GENERAL')).toContain('#C0ONCALL');
@@ -79,7 +78,6 @@ describe('Moveout', () => {
     const ephemeralCard = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
     expect(listCardActions(ephemeralCard)).not.toContain('approve');
 
-    // The click cancels the request in the channel, and Slack rejects none of Moveout's calls.
     await clickCardAction(ada, ephemeralCard, 'cancel');
     await waitForCardAction(ada, 'request-again', card);
     expect(await controls.listRejectedCalls()).toEqual([]);

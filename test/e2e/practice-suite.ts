@@ -165,7 +165,6 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
     await expect.poll(fetchStatus, { interval: 500 }).toMatch(/^✅ .*can be shut down/m);
 
-    // The real OCPs were only read.
     expect(new Set(methods)).toEqual(new Set(['GET']));
     expect(realOcps.map(({ local }) => local.state())).toEqual(initialStates);
 

@@ -99,7 +99,6 @@ describe('Moveout', () => {
     expect((await findLeaks(['It moves to the new OCP'])).length).toBeGreaterThan(1);
     expect(await findLeaks()).toEqual([]);
 
-    // OCP rejects the first credential export with an error that echoes the secrets.
     await clickCardAction(grace, card, 'approve');
     const blockedCard = await waitForCardAction(ada, 'retry-blocked', card);
     expect(await findLeaks()).toEqual([]);

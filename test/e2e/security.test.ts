@@ -59,7 +59,6 @@ describe('Moveout', () => {
     const message = await grace.waitForMessage(CHANNEL, /I want lunch/);
     await grace.clickButton(message, disguisedButton.action_id);
 
-    // Instead of approving, the click shows Grace the cluster, the requester and the reason.
     const confirmation = await waitForConfirmation(grace, 'approve');
     for (const expected of ['payments:1001', 'U0ADA', 'It moves to the new OCP']) {
       expect(confirmation.text()).toContain(expected);
@@ -92,7 +91,6 @@ describe('Moveout', () => {
     await submitTamperedModal('card.approve');
     await submitTamperedModal('form');
 
-    // The request still awaits approval.
     expect(listCardActions(await grace.refetchMessage(card))).toContain('approve');
   });
 

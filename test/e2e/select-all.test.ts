@@ -34,7 +34,6 @@ async function submitAndCancel(form: ModalDriver, subject: string) {
 
 describe('the selection of clusters', () => {
   it('preselects the eligible clusters, and requests the edited list with the chosen cluster first', async () => {
-    // All clusters are offered, and only the two ineligible ones are unchecked.
     const picker = await openFilledPicker(ada);
     const selected = picker.listChecked(FIELDS.selection);
     expect(picker.listOptionValues(FIELDS.selection).filter((key) => !selected.includes(key))).toEqual([

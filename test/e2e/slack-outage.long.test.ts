@@ -1,8 +1,4 @@
-/**
- * Slack rejects connections or tokens: Moveout reports the failure and recovers.
- *
- * Startup continues without Slack after three seconds. `startPatiently` makes it wait for the response instead.
- */
+/** Slack rejects connections or tokens: Moveout reports the failure and recovers. */
 
 import timers from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';

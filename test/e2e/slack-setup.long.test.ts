@@ -1,9 +1,4 @@
-/**
- * Mistakes in the Slack setup: what the checks, the startup log and Slack users are told.
- *
- * `app.restart` can be given a new MOVEOUT_CHANNEL. Ada requests, and Grace approves. A restart waits only three
- * seconds for Slack, unless it is made with `startPatiently`.
- */
+/** Mistakes in the Slack setup: what the checks, the startup log and Slack users are told. */
 
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -120,7 +115,7 @@ describe('the Slack checks', () => {
       'Slack bot token': expect.stringMatching(/407.*HTTPS_PROXY/),
     });
 
-    // `except` holds NO_PROXY, and the simulated Slack runs on 127.0.0.1.
+    // The simulated Slack runs on 127.0.0.1.
     access.proxy.except += ',127.0.0.1';
     expect(await findFailures(access)).toEqual({});
   });

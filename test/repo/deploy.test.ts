@@ -1,6 +1,6 @@
 /**
- * Checks that the example files in docs/deploy (Docker, Compose, Kubernetes, systemd and Prometheus) agree with each other
- * and with the code. `.ci/check-deploy` validates the files with their own tools.
+ * Checks that the example files in docs/deploy (Docker, Compose, Kubernetes, systemd and Prometheus) agree with each
+ * other and with the code. `.ci/check-deploy` validates the files with their own tools.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -55,7 +55,8 @@ describe('the deployment files', () => {
   });
 
   it('keep the data directory on persistent storage', () => {
-    // All files name one directory. The image creates it, Compose and Kubernetes mount a volume there, and systemd keeps it.
+    // All files name one directory. The image creates it, Compose and Kubernetes mount a volume there, and systemd
+    // keeps it.
     const [directory, ...others] = requireMatches(/MOVEOUT_DATA_DIR(?:=|: |, value: )([\w/]+)/g, allText);
     expect(others).toEqual([]);
     expect(requireMatches(/^RUN install -d .* (\S+)$/gm, dockerfile)).toEqual([directory]);

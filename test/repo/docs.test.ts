@@ -1,7 +1,4 @@
-/**
- * Checks that the links, paths, settings, commands, metrics and labels in the README and docs/ match the code. Most
- * tests list the offenders, and so expect an empty list.
- */
+/** Checks that the links, paths, settings, commands, metrics and labels in the README and docs/ match the code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -80,9 +77,8 @@ function listUnknownMetrics(text: string): string[] {
 }
 
 /**
- * Lists the bold texts that a page presents as controls, but that neither a message in the gallery nor the demo page has.
- * A text counts as a control after "click", "choose" or "select", or in a table's column of buttons. Names and numbers
- * in it are ignored.
+ * Lists the bold texts that a page presents as controls, but that neither a message in the gallery nor the demo page
+ * has.
  */
 function listUnknownLabels(text: string): string[] {
   return listBoldLabels(text).filter((label) => !isRealLabel(label) && !SLACK_OWN_LABELS.includes(label));

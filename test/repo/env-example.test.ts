@@ -1,6 +1,6 @@
 /**
- * Checks that `.env.example` matches the configuration schema. The file describes one OCP, hz. Its required settings are
- * empty, the others are commented out, and the line `# Default:` marks a value as the setting's default.
+ * Checks that `.env.example` matches the configuration schema. The file describes one OCP, hz. Its required settings
+ * are empty, the others are commented out, and the line `# Default:` marks a value as the setting's default.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,6 @@
 /**
- * The acceptance tests and the simulation must each detect planted bugs. A bug is planted by replacing a piece of text in
- * `src`, which fails once that code has changed. This notices it right away, without waiting for those slow tests.
+ * The acceptance tests and the simulation must each detect planted bugs. A bug is planted by replacing a piece of text
+ * in `src`, which fails once that code has changed. This notices it right away, without waiting for those slow tests.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -18,7 +18,6 @@ interface OcpSimulatorPairOptions {
   readonly inventory: string | undefined;
   /** Derives what `sh` starts with from the inventory of `hz`, for tests that need a prepared target. */
   readonly toTargetInventory?: (source: Inventory) => Inventory;
-  /** How long each subtask takes. */
   readonly subtaskDurationMs: number;
   readonly clock: Clock;
   readonly log: Logger;

@@ -28,16 +28,16 @@ export function createOperatorActions({ update }: OcpStateStore) {
       updateState((state) => withCluster(state, clusterId, { status: 'RUNNING' })),
     setHostIdc: (hostId: number, idcName: unknown) =>
       updateState((state) => withHost(state, hostId, { idcName })),
-    /** Moves the OBProxy clusters with these names out of the OCP. */
     moveProxiesOut: (names: readonly string[]) => updateState((state) => withoutProxies(state, names)),
-    /** Takes over one of the `releasedProxies` of any OCP. Unlike the panel, it does not check where its clusters are. */
+    /**
+     * Takes over one of the `releasedProxies` of any OCP. Unlike the panel, it does not check where its clusters are.
+     */
     takeOverProxy: (proxy: SimulatedProxy) => updateState((state) => withTakenOverProxy(state, proxy)),
     /** Makes all backup storage reachable. */
     mountStorage: () => setBehavior({ isStorageMounted: true }),
     /** Creates a backup strategy for the given tenants, by default for all that lack one. */
     setUpBackups: (owners?: ReturnType<typeof listTenantsWithoutBackup>) =>
       updateState((state) => withConsoleStrategies(state, owners ?? listTenantsWithoutBackup(state))),
-    /** Deletes the record of a cluster that was moved out or whose takeover was aborted. */
     deleteClusterRecord: (clusterId: number) =>
       updateState((state) => withoutClusterRecord(state, clusterId)),
     /** Turns simulated faults and quirks on or off. */

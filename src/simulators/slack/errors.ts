@@ -13,7 +13,6 @@ export class SlackApiError {
     this.details = details;
   }
 
-  /** Returns the response body. */
   toBody(): JsonObject {
     return { ok: false, error: this.code, ...this.details };
   }

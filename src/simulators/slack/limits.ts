@@ -28,7 +28,7 @@ export const LIMITS = {
   placeholder: 150,
   textInput: { min: 3_000, max: 3_000 },
   confirm: { title: 100, text: 300, button: 30 },
-  /** The bot must acknowledge a command, click, submission or option load within this time. */
+  /** The bot must acknowledge a command, click or submission within this time. */
   ackMs: 3_000,
   /** Undocumented: Socket Mode is reported to drop a larger message silently (slack-go/slack#1196). */
   ackBytes: 20_480,

@@ -15,7 +15,6 @@ interface UserSeed {
   readonly timeZone?: string;
 }
 
-/** The app's bot user. */
 interface BotSeed {
   readonly id: string;
   readonly botId: string;

@@ -19,7 +19,6 @@ interface WorkspaceOptions {
   readonly manifest: AppManifest;
   /** Returns the time in milliseconds since the epoch. */
   readonly now?: (() => number) | undefined;
-  /** How long the bot has to acknowledge an envelope, and to open a modal. */
   readonly ackMs?: number | undefined;
 }
 

@@ -55,12 +55,10 @@ describe('the demo', () => {
       await page.keyboard.type(text);
     };
 
-    // The welcome suggests an encryption key.
     const welcome = page.getByRole('region', { name: 'Welcome' });
     expect(await welcome.textContent()).toContain('Everything here is simulated');
     const key = await welcome.locator('code').innerText();
 
-    // Its button opens the form, which repeats that key. The welcome disappears with the first request.
     await press(welcome.getByRole('button', { name: 'Run /moveout payments' }));
     await dialog.getByText(key).waitFor();
     await type(/^Encryption key/, key);
@@ -164,7 +162,6 @@ describe('the demo', () => {
     const card = await startMigrationWithoutBrowser(app, 'payments');
     const { ts } = await app.ada.waitForReply(card, ({ broadcast }) => broadcast === true);
 
-    // The alert fits on the screen, and its button is in view.
     const page = await openDemoPage(browser, app.slack.url, 'phone');
     const alert = page.locator(`main [data-ts="${ts}"]`);
     const returnButton = alert.getByRole('button', { name: /^Return/ });
@@ -184,8 +181,8 @@ describe('the demo', () => {
 });
 
 /**
- * Starts practice mode, which only reads the OCPs with these names, and works on simulated copies named `practice-<name>`.
- * The first OCP manages the cluster `crm`.
+ * Starts practice mode, which only reads the OCPs with these names, and works on simulated copies named
+ * `practice-<name>`. The first OCP manages the cluster `crm`.
  */
 async function startPractice(names: readonly string[]): Promise<AppHarness> {
   const env = { MOVEOUT_PRACTICE: 'yes', OCP_NAMES: names.join(','), MOVEOUT_OCP_PACE_MS: '1' };
@@ -223,7 +220,6 @@ describe('practice mode', () => {
       expect(await locatePanel(page).getByRole('heading', { level: 3 }).allTextContents()).toEqual(groups);
       expect(await page.locator('body').textContent()).not.toMatch(/payments|Hangzhou|Shanghai/);
 
-      // The welcome explains practice mode, and its button opens a form that offers the copied cluster.
       const welcome = page.getByRole('region', { name: 'Welcome' });
       expect(await welcome.textContent()).toMatch(/only read.*Any password/);
       await welcome.getByRole('button', { name: 'Run /moveout', exact: true }).click();
@@ -247,7 +243,6 @@ describe('practice mode', () => {
     await hostButton.waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Retry' }).first().click();
 
-    // The cluster ends up in the target, and nowhere else.
     await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
     expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
   });

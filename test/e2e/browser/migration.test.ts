@@ -24,7 +24,6 @@ test('completes a migration that is requested and approved on a phone, after a w
   page.setDefaultTimeout(60_000);
   await page.goto(app.slack.url);
 
-  // Ada opens the form.
   await page.getByLabel('Message #database-oncall').fill('/moveout payments');
   await page.getByRole('button', { name: 'Send' }).click();
 
@@ -54,7 +53,6 @@ test('completes a migration that is requested and approved on a phone, after a w
   await submitButton.click();
   await dialog.waitFor({ state: 'detached' });
 
-  // Grace approves.
   await page.getByRole('link', { name: 'Switch to Grace' }).click();
   const card = await waitForCardAction(app.ada, 'approve', 'payments');
   await page.getByRole('button', { name: formatActionLabel('approve', await app.getStatus(card)) }).click();

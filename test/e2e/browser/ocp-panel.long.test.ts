@@ -1,7 +1,6 @@
 /**
- * The demo's welcome and OCP panel, in a browser. The panel lists the clusters and OBProxies of each simulated OCP, and
- * has buttons for what an administrator would do in its console. OCP hz has the OBProxies `obproxy_orders` and
- * `obproxy_history`. The latter serves the stopped cluster `archive_2024`.
+ * The demo's welcome and OCP panel, in a browser. OCP hz has the OBProxies `obproxy_orders` and `obproxy_history`. The
+ * latter serves the stopped cluster `archive_2024`.
  */
 
 import type { Locator, Page } from 'playwright-core';
@@ -43,7 +42,6 @@ describe("the demo's page", () => {
       'archive_2024:1004 in OCP hz: Running.',
     );
 
-    // The focused button moves the OBProxy out, which leaves it unmanaged.
     await page.keyboard.press('Enter');
     await proxyButton.waitFor({ state: 'detached' });
     expect(await hasFocus(page.getByRole('region', { name: 'OCP hz', exact: true }))).toBe(true);

@@ -209,7 +209,6 @@ describe("the simulator's page", () => {
       await editAndClick('main');
       expect(await page.getByText('Already answered').count()).toBe(0);
 
-      // The thread shows both.
       await page.getByText('replied to a thread:').getByRole('link', { name: 'The card' }).click();
       await page.locator('aside').getByText('Also sent to the channel').waitFor();
       await page.locator('aside').getByText('Already answered').waitFor();
@@ -232,7 +231,6 @@ describe("the simulator's page", () => {
       await firstOption.click();
       expect(await opener.and(page.locator(':focus')).count()).toBe(1);
 
-      // Escape closes the menu too.
       await opener.press('Enter');
       await page.keyboard.press('Escape');
       expect(await firstOption.isVisible()).toBe(false);

@@ -1,6 +1,6 @@
 /**
- * `moveout doctor`, run as the built program where the process matters, and otherwise in the test process. It exits with
- * 1 if a check fails. It changes nothing, so it skips each check that would need a write or a socket to Slack.
+ * `moveout doctor`, run as the built program where the process matters, and otherwise in the test process. It exits
+ * with 1 if a check fails. It changes nothing, so it skips each check that would need a write or a socket to Slack.
  */
 
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-/** The data that version 5.0.0 wrote, and how each command must refuse it in any storage. */
+/** The data that release 0.5 wrote, and how each command must refuse it in any storage. */
 import { join, resolve } from 'node:path';
 import { RELEASE_DATA } from '../../support/storage/release-data.ts';
 

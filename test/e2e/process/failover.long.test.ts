@@ -36,14 +36,12 @@ it('lets one process lead at a time, replaces it after a shutdown or a crash, an
     MOVEOUT_METRICS_PORT: '0',
   };
 
-  // The first process becomes the leader.
   const leader = await startCommand('start', env);
   const leaderUrl = await waitForMonitorUrl(leader);
   await leader.waitForOutput(READY);
   expect(await fetchHealthStatus(leaderUrl)).toBe('ok');
   expect(await (await fetch(`${leaderUrl}/metrics`)).text()).toContain('moveout_call_seconds');
 
-  // The second one stands by.
   const standby = await startCommand('start', env);
   await standby.waitForOutput(/"message":"waiting for the leader lease"/);
   const standbyUrl = await waitForMonitorUrl(standby);
@@ -58,7 +56,6 @@ it('lets one process lead at a time, replaces it after a shutdown or a crash, an
     expect(await fetch(`${standbyUrl}${path}`)).toHaveProperty('status', 200);
   }
 
-  // The standby takes over when the leader shuts down.
   leader.kill('SIGTERM');
   expect(await leader.exited).toHaveProperty('code', 0);
   await standby.waitForOutput(READY);

@@ -73,14 +73,12 @@ it('migrates over HTTP with default settings, to a target that knows none of the
       /proxyro@sys password of payments/.test(form.text()),
   );
 
-  // She adds it, and Grace approves.
   await form.type(FIELDS.proxyroPassword, 'example-sys');
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'payments');
   await clickCardAction(new UserDriver(slack.url, 'U0GRACE'), card, 'approve');
   await waitForCardAction(ada, 'summary', card);
 
-  // The cluster, its hosts and its backup strategy have arrived in the target.
   expect(hz.state().clusters.map(({ name }) => name)).not.toContain('payments');
   expect(sh.state()).toMatchObject({
     clusters: [{ name: 'payments', status: 'RUNNING' }],

@@ -40,7 +40,6 @@ describe('the minified build', () => {
     // The log has the error's message, and a path in the source instead of one in the bundle.
     await child.waitForOutput(/injected bug.*src\/domain\//s);
 
-    // The card and an alert to the requester report it, but never show its message.
     await ada.waitForUpdate(card, /internal error/);
     const alert = await ada.waitForReply(card, /internal error/);
     expect(alert.text).toContain('<@U0ADA>');

@@ -27,14 +27,12 @@ describe('the quick start', () => {
     await submitMigrationForm(ada);
     const card = await waitForCardAction(ada, 'approve', 'payments');
     await clickCardAction(grace, card, 'approve');
-    // The card offers Retry only while the migration is stalled.
     const stalledCard = await waitForCardAction(ada, 'retry', card);
 
     await controls.runConsoleActions('undo-block-icmp/sh');
     const retryForm = await openCardModal(grace, stalledCard, 'retry');
     await retryForm.submit();
 
-    // It offers Summary only once the request has ended.
     await waitForCardAction(ada, 'summary', card);
   });
 });

@@ -30,7 +30,6 @@ describe('the quick start', () => {
     const followUps = await openCardModal(grace, finishedCard, 'close-follow-ups');
     expect(followUps.text().match(/The demo only needs/g)).toHaveLength(1);
 
-    // Only OCP sh lists the cluster now, and the terminal shows no warning either.
     const { ocps } = await controls.fetchOcpPanel();
     const managers = ocps.filter(({ clusters }) => clusters.some(({ key }) => key === 'payments:1001'));
     expect(managers).toMatchObject([{ name: 'sh', clusters: [{ status: 'RUNNING' }] }]);

@@ -92,7 +92,6 @@ it('says that OCP hz can be shut down only once every step of the runbook is don
   const card = await waitForCardAction(ada, 'approve', '6 clusters', PATIENT);
   await clickCardAction(grace, card, 'approve');
 
-  // The request pauses after its canary.
   const pausedCard = await waitForCardAction(ada, 'resume', card, PATIENT);
   await clickCardAction(ada, pausedCard, 'resume');
 

@@ -22,7 +22,6 @@ describe('moveout simulate-ocp', () => {
     const report = await runDoctorInProcess({ ...env, MOVEOUT_PRACTICE: 'yes' });
     expect(report.passed).toEqual(['Configuration', 'OCP hz', 'OCP sh', 'OCP addresses']);
 
-    // A call without the login is unauthorized.
     const response = await fetch(`${env.OCP_HZ_URL}/api/v2/ob/clusters`);
     expect(response.status).toBe(401);
 

@@ -32,10 +32,8 @@ describe('the demo', () => {
     expect(child.stderr()).toContain(`"message":"ready","version":"${moveout.version}"`);
     expect(child.stdout()).not.toContain('--env');
 
-    // The page, its script and its styles come from the build.
     for (const file of ['', 'page.js', 'base.css']) expect((await fetch(url + file)).status).toBe(200);
 
-    // A move-out ends with follow-ups on the card, and the credential file in a direct message.
     const ada = new UserDriver(url, 'U0ADA');
     const card = await submitMoveOutForm(ada, 'payments');
     await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');

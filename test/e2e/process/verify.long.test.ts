@@ -56,7 +56,6 @@ describe('moveout verify', () => {
       output: expect.stringMatching(/Intact requests: 1\n.*Signatures: not checked/s),
     });
 
-    // With a key, the unsigned record fails, and the message says how to sign it.
     const withKey = { MOVEOUT_KEY_FILE: join(dir, 'key') };
     await writeFile(withKey.MOVEOUT_KEY_FILE, DATA_KEY);
     expect(await runVerify(dir, [dataDir], withKey)).toEqual({
@@ -73,7 +72,8 @@ describe('moveout verify', () => {
     });
     expect(await createSecretStore(backend, DATA_KEY).get('MO-AAAAAA')).toBe('secret');
 
-    // It keeps the heartbeat, or the next start would assume a restored backup and pause requests. It also keeps the owner.
+    // It keeps the heartbeat, or the next start would assume a restored backup and pause requests. It also keeps the
+    // owner.
     const file = join(dataDir, 'active', 'MO-AAAAAA.json');
     expect(await createHeartbeatStore(withSignatures(backend, DATA_KEY)).read()).toBe(lastHeartbeat);
     if (isRoot) expect(await stat(file)).toMatchObject(OWNER);

@@ -98,7 +98,6 @@ describe('a running Moveout', () => {
     expect(await secretStore.listIds()).toEqual([]);
     expect(options.onFatalError).toHaveBeenCalledOnce();
 
-    // A damaged request fails the health check, which names it.
     await backend.write('active/MO-AAAAAA.json', '{');
     expect(await fetchHealth()).toMatchObject({
       status: 'failing',

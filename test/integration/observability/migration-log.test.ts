@@ -1,9 +1,4 @@
-/**
- * What the log says about a migration of `payments` from OCP hz to OCP sh.
- *
- * The cluster's key is `payments:1001`. `waitAndExpect` waits four minutes, and then checks the migration's outcome or
- * the reason for its stall. `listLogged` returns the fields of each log entry with that message.
- */
+/** What the log says about a migration of `payments` from OCP hz to OCP sh. */
 
 import { describe, expect, it, vi } from 'vitest';
 import { ENCRYPTION_KEY } from '../../support/ocp/example-secrets.ts';

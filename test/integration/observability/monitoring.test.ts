@@ -1,11 +1,7 @@
 /**
- * `/status`, the gauges in `/metrics`, and `/healthz`, served over HTTP from a real engine. By default, a request migrates
- * `payments` from OCP hz to OCP sh, this process is the leader, and no response is cached.
- *
- * `/healthz` has two critical checks here: `store` for the storage, and `runs` for requests that need an operator. A
- * failed critical check makes it respond with 503. The key of `payments` is `payments:1001`, and its undisturbed
- * migration ends within two minutes. `story.request` submits and approves a request, and `story.submit` only submits
- * it.
+ * `/status`, the gauges in `/metrics`, and `/healthz`, served over HTTP from a real engine. By default, a request
+ * migrates `payments` from OCP hz to OCP sh, this process is the leader, and no response is cached. An undisturbed
+ * migration ends within two minutes.
  */
 
 import { connect } from 'node:net';
@@ -367,7 +363,6 @@ describe('the monitoring server', () => {
 
     await serveAfter(undefined, { metricsHost: '::1' });
 
-    // `url` is the one from the log.
     expect(await fetchText('/livez')).toBe('alive\n');
   });
 });

@@ -73,7 +73,6 @@ describe('the client and the OCP simulator', () => {
 
     const decrypter = new Decrypter();
     decrypter.addPassphrase('Correct-Horse-7');
-    // This is the password of every example cluster.
     expect(await decrypter.decrypt(file.bytes, 'text')).toContain(EXAMPLE_PASSWORD);
   });
 

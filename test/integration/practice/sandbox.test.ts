@@ -3,8 +3,6 @@
  * It has the clusters `crm`, `shop` (ID 6) and the moved-out `old` (ID 5), and one host.
  *
  * The startup copies the clusters, hosts and OBProxies. Other data is read from the real OCP only when it is needed.
- * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
- * `replyInTurn` gives each reply once, and then repeats the last.
  */
 
 import assert from 'node:assert';

@@ -1,7 +1,4 @@
-/**
- * Runs real shell scripts as MOVEOUT_PASSWORD_COMMAND. The command's arguments are the OCP, the cluster's name, its
- * OceanBase ID and the account, and it prints the password.
- */
+/** Runs real shell scripts as MOVEOUT_PASSWORD_COMMAND. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -56,7 +53,6 @@ describe('the command', () => {
 
     const passwords = await Promise.all(names.map((name) => read('hz', { ...PAY, name }, 'root@sys')));
 
-    // Each run has printed its own cluster's name.
     expect(passwords).toEqual(names);
 
     let running = 0;

@@ -8,8 +8,9 @@ import { HOUR, runInVirtualTime, sleep } from '../../support/system/virtual-time
 import { toResponse } from '../../support/world/slack.ts';
 
 /**
- * Starts an app that always gets this response when it asks Slack for a connection. `fetch` has a call for each attempt,
- * `warn` gets everything that is logged above debug level, and `started` resolves to the startup's error, if any.
+ * Starts an app that always gets this response when it asks Slack for a connection. `fetch` has a call for each
+ * attempt, `warn` gets everything that is logged above debug level, and `started` resolves to the startup's error, if
+ * any.
  */
 function connectToStubSlack(status: number, body = {}, options = {}) {
   const start = vi.spyOn(SocketModeReceiver.prototype, 'start');

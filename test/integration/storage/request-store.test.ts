@@ -1,11 +1,8 @@
 /**
  * The request store under crashes, disk errors and manual edits.
  *
- * Every test starts with two requests. A, for `payments`, was made at minute 0 and is active. B, for `orders`, was made at
- * minute 1, canceled at minute 2, and archived. C and D are unused IDs. A request's `seq` is the number of its events.
- *
- * `disk` holds the files. The store reads them at every call, and `restart` opens it anew. A cursor records how far a
- * request's events have been posted to Slack. Canceling appends one `closed` event.
+ * Every test starts with two requests. A, for `payments`, was made at minute 0 and is active. B, for `orders`, was made
+ * at minute 1, canceled at minute 2, and archived. C and D are unused IDs.
  */
 import { assert, beforeEach, describe, expect, it, vi } from 'vitest';
 import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/errors.ts';
@@ -407,7 +404,6 @@ describe('a damaged file', () => {
     {
       flaw: 'has an unknown event',
       damage: (text) => text.replace('"requested"', '"of tomorrow"'),
-      // The report names the invalid field.
       reason: 'events',
     },
     {

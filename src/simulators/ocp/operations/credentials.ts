@@ -1,4 +1,3 @@
-/** Exports the credentials of a simulated cluster as an encrypted file. */
 import { Encrypter } from 'age-encryption';
 import type { OcpSimulatorState } from '../state/state.ts';
 import { listClusterCredentials, requireSimulatedCluster } from './clusters.ts';

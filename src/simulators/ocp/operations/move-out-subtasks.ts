@@ -19,7 +19,6 @@ import {
   requireSimulatedCluster,
 } from './clusters.ts';
 
-/** Handlers by subtask name. */
 export const MOVE_OUT_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Prepare move out cluster': ({ state }) => succeedSubtask(state, 'the cluster is MOVINGOUT'),
   'Inactive agent modules': contactSubtaskHost,

@@ -10,7 +10,7 @@ import { listManagedStandbys, requireSimulatedCluster, toRunningCluster } from '
 const MOVABLE_STATUSES = ['STOPPED', 'RUNNING', 'UNAVAILABLE'];
 
 /**
- * Starts a move-out task. `now` is an OCP timestamp.
+ * Starts a move-out task.
  *
  * @throws `OcpError` if the cluster cannot be moved out, or if a listed host does not belong to it.
  */

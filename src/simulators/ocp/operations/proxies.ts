@@ -9,7 +9,9 @@ export type SimulatedProxy = OcpSimulatorState['proxyClusters'][number];
 
 type ProxyLink = NonNullable<SimulatedProxy['obLinks']>[number];
 
-/** Lists the clusters that an OBProxy serves. OCP can report a link with the OBProxy, with the cluster, or with both. */
+/**
+ * Lists the clusters that an OBProxy serves. OCP can report a link with the OBProxy, with the cluster, or with both.
+ */
 export function listProxyLinks({ clusters }: OcpSimulatorState, proxy: SimulatedProxy): ProxyLink[] {
   const links = [...(proxy.obLinks ?? [])];
   for (const cluster of clusters) {
@@ -51,7 +53,9 @@ export function withoutProxies(state: OcpSimulatorState, names: readonly string[
   };
 }
 
-/** Adds an OBProxy that an OCP has released, and its hosts. If this OCP has an OBProxy of that name, it joins that one. */
+/**
+ * Adds an OBProxy that an OCP has released, and its hosts. If this OCP has an OBProxy of that name, it joins that one.
+ */
 export function withTakenOverProxy(state: OcpSimulatorState, proxy: SimulatedProxy): OcpSimulatorState {
   const id = state.lastAddedId + 1;
   const namesake = state.proxyClusters.find(({ name }) => name === proxy.name);

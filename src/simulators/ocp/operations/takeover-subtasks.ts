@@ -12,7 +12,6 @@ import {
 } from '../tasks/subtask-outcome.ts';
 import { isSameDatabase } from './clusters.ts';
 
-/** Handlers by subtask name. */
 export const TAKEOVER_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Pre check for create host': ({ state }) =>
     state.behavior.checksClocks

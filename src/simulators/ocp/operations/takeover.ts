@@ -46,10 +46,10 @@ export function simulatePrecheck(context: SimulatedTakeoverContext, params: Take
 }
 
 /**
- * Starts a takeover task. `now` is an OCP timestamp.
+ * Starts a takeover task.
  *
- * @throws `OcpError` if the precheck fails, another OCP still manages the cluster, or a new host is not
- * accessible over SSH.
+ * @throws `OcpError` if the precheck fails, another OCP still manages the cluster, or a new host is not accessible over
+ * SSH.
  */
 export function startTakeoverTask(
   context: SimulatedTakeoverContext,

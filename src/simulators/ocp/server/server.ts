@@ -13,7 +13,6 @@ import { routeOcpRequest } from './routes.ts';
 export interface OcpServerOptions {
   readonly backend: OcpBackend;
   readonly logins: AcceptedCredentials;
-  /** The address to listen on. */
   readonly host: string;
   /** The port to listen on, or 0 for any free port. */
   readonly port: number;

@@ -15,7 +15,7 @@ interface ClusterTemplate {
   readonly zoneSizes?: readonly number[];
   readonly tenants: readonly string[];
   readonly metaDb?: true;
-  /** The `name:obClusterId` of its standbys. */
+  /** The keys of its standbys. */
   readonly standbys?: readonly string[];
   /** Other services on the cluster's hosts, by host index. */
   readonly extraServices?: Readonly<Record<number, { readonly type: string; readonly name: string }>>;
@@ -25,7 +25,7 @@ interface ClusterTemplate {
   readonly mismatchedIdc?: string;
   /** Defaults to 2881. */
   readonly sqlPort?: number;
-  /** The `name:obClusterId` of a cluster whose first host is also this cluster's first host. */
+  /** The key of a cluster whose first host is also this cluster's first host. */
   readonly sharesHostWith?: string;
 }
 

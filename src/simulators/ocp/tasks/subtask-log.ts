@@ -10,7 +10,7 @@ const STACK_TRACE = [
   '\t... 12 common frames omitted',
 ];
 
-/** Returns the log of one run of a subtask. `now` is an OCP timestamp. */
+/** Returns the log of one run of a subtask. */
 export function formatRunLog(
   { id, name, operation }: SimulatedSubtask,
   { ok, message }: SubtaskResult,

@@ -13,7 +13,7 @@ const noopHandler: SubtaskHandler = ({ state }) => succeedSubtask(state, 'nothin
 /** The new state, and the IDs of the subtasks that were just started. */
 export type TaskTickResult = readonly [state: OcpSimulatorState, started: readonly number[]];
 
-/** Starts the runnable subtasks, or finishes the task if none is left. `now` is an OCP timestamp. */
+/** Starts the runnable subtasks, or finishes the task if none is left. */
 export function tickTask(state: OcpSimulatorState, taskId: number, now: string): TaskTickResult {
   const stored = findStoredTask(state, taskId);
   if (stored === undefined) return [state, []];

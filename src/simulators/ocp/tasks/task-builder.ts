@@ -9,7 +9,7 @@ interface TaskPlan extends Readonly<Record<string, unknown>> {
   readonly steps: readonly { readonly name: string; readonly hosts?: readonly SimulatedHost[] }[];
 }
 
-/** Adds a running task whose subtasks are all pending. `now` is an OCP timestamp. */
+/** Adds a running task whose subtasks are all pending. */
 export function createTask(
   state: OcpSimulatorState,
   { name, clusterId, steps, prohibitRollback = false, ...taskData }: TaskPlan,

@@ -61,7 +61,6 @@ const commonViewFields = {
   callback_id: text(LIMITS.id, 0),
 };
 
-/** The schema for each view type. */
 export const VIEW_SCHEMAS = {
   home: typedObject('home', { blocks: viewBlocksSchema }, commonViewFields),
   modal: typedObject(

@@ -47,7 +47,6 @@ export function buildMessageFields(
   return { container, channel: { id: channel.id, name: getPayloadChannelName(channel) }, ...content };
 }
 
-/** Builds the payload fields for an interaction with a view. */
 export function buildViewFields(workspace: Workspace, view: StoredView): JsonObject {
   return { container: { type: 'view', view_id: view.id }, view: toApiView(workspace, view) };
 }

@@ -13,7 +13,6 @@ export interface SimulatedUser {
   readonly timeZone: string;
 }
 
-/** Creates the seed's users, keyed by ID. The bot user comes last. */
 export function createUsers(seed: WorkspaceSeed): ReadonlyMap<string, SimulatedUser> {
   const { team, bot } = seed;
   const users: SimulatedUser[] = seed.users.map((user) => ({
@@ -37,7 +36,6 @@ export function toUserSnapshot({ id, name, realName, title, kind }: SimulatedUse
   return { id, name, real_name: realName, title, kind };
 }
 
-/** Creates the seed's user groups, keyed by ID. */
 export function createUsergroups({
   usergroups = [],
 }: WorkspaceSeed): ReadonlyMap<string, SimulatedUsergroup> {

@@ -18,7 +18,6 @@ interface FormAdviceProps {
 const EXAMPLE_KEY = 'Demo-Key-2026';
 const LAST_FIELDS = 'Give any reason, and type "move out" in the last field.';
 
-/** Formats the label of the link that switches to another user. */
 export function formatSwitchLabel({ real_name: name }: UserSnapshot): string {
   return `Switch to ${name.split(' ')[0]}`;
 }

@@ -99,7 +99,6 @@ export function parseMessageContent(args: WebApiArgs): MessageChange | SlackApiE
   return { ...(text === undefined ? {} : { text }), ...(blocks === undefined ? {} : { blocks }) };
 }
 
-/** Whether a message has neither text nor blocks. */
 export function isBlank({ text = '', blocks = [] }: MessageChange): boolean {
   return text === '' && blocks.length === 0;
 }

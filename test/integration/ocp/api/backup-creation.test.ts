@@ -2,11 +2,8 @@
  * Creating the backup strategy of the tenant `pay` in cluster 5, which has none yet. OCP is V4.3.5.
  *
  * OCP refuses to register a storage twice. Moveout then looks for a strategy that uses the same storage, and sends its
- * own once more with that storage's ID. It repeats the call for no other reason.
- *
- * After a failed call, Moveout reads the tenant's strategy again, and is done if there is one. A route that begins with
- * POST is for the call, and the plain path is for that read. A cluster with a higher ID is newer.
- * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
+ * own once more with that storage's ID. It repeats the call for no other reason. After a failed call, Moveout reads the
+ * tenant's strategy again, and is done if there is one. A cluster with a higher ID is newer.
  */
 import { describe, expect, it } from 'vitest';
 import { buildSettings, parseStrategy, S3_KEY } from '../../../support/ocp/ocp-strategy.ts';
@@ -55,7 +52,9 @@ function routeOtherClusters(count: number): StubRoutes {
   };
 }
 
-/** Creates the strategy, and checks that no storage key leaks. The result is the outcome, or the error that was thrown. */
+/**
+ * Creates the strategy, and checks that no storage key leaks. The result is the outcome, or the error that was thrown.
+ */
 async function createStrategy(routes: StubRoutes) {
   const { ocp, requests, requestBodies, loggedCalls } = await stubBackupOcp(routes);
   const result = await ocp.createBackupStrategy(5, SOURCE_STRATEGY).catch((error: unknown) => error);

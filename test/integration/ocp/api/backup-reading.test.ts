@@ -2,12 +2,7 @@
  * Reading a cluster's backup strategies from OCPs that are old, respond unexpectedly or reject the call. What cannot be
  * read must be reported as unreadable, never as "no strategy", because a move-out would delete it unnoticed.
  *
- * By default, OCP is V4.3.5, the cluster has the tenants `sys` and `pay`, and only `pay` has a strategy.
- *
- * A strategy's scope is its tenant's name, or "the cluster". `coversAllTenants` says that there are tenants that can
- * have a strategy of their own, and that each one's was read. `parseError` is the first reason for an unreadable
- * strategy. In the stub's replies, an array is a list's only page, and a plain object is the data of a successful
- * response.
+ * By default, only the tenant `pay` has a strategy.
  */
 import { describe, expect, it } from 'vitest';
 import { buildSettings } from '../../../support/ocp/ocp-strategy.ts';
@@ -94,7 +89,6 @@ describe('a tenant without a strategy of its own', () => {
       [PATHS.payStrategy]: reply,
     });
 
-    // `pay` has no entry in either list.
     expect(report).toMatchObject({ strategies: [{ scope: 'the cluster' }], unreadable: [] });
   });
 });

@@ -3,10 +3,6 @@
  * preflight check could pass by mistake.
  *
  * By default, the stub OCP has the cluster `shop` with the ID 5, and no servers, hosts or OBProxies.
- *
- * `listClusters` reads only the cluster list, and `fetchCluster` also the servers, hosts and OBProxies. A failed read
- * has the outcome `unknown` if it may work next time. In the stub's replies, an array is a list's only page, and a
- * plain object is the data of a successful response.
  */
 import { describe, expect, it } from 'vitest';
 import {
@@ -346,7 +342,6 @@ describe("a cluster's OBProxies", () => {
   });
 });
 
-// A scope is any object that a caller passes to reads that belong together. `ocp.recent` accepts slightly old lists.
 describe.each(['listClusters', 'listHosts'] as const)('the cache of %s', (method) => {
   it('serves all reads in one scope from one request, however late they come', async () => {
     const { ocp, requests, clock } = await connectToStubOcp();

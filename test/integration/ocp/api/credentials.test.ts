@@ -48,7 +48,6 @@ describe('an export through the configured endpoint', () => {
   });
 });
 
-// The outcome is `rejected` if trying again cannot help, `not-sent` if OCP did nothing, and otherwise `unknown`.
 describe('an export that returns no encrypted file', () => {
   it.each<{ response: string; reply: StubHandler; outcome: OcpError['outcome'] }>([
     {

@@ -1,10 +1,6 @@
 /**
  * Which part of a subtask's log is quoted as the reason for its failure. OCP writes a Java log, with a section for each
  * run. Each entry begins with a timestamp, and may end with a stack trace.
- *
- * The reason comes from the last run's entry that reports the failure, or else from its last entry. It is that entry's
- * `failedMessage`, or else its last line, without the entry's prefix and the exception's class. Stack frames, blank
- * lines, and the lines that only announce a run or a state change are ignored.
  */
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';

@@ -1,9 +1,4 @@
-/**
- * The takeover and precheck requests, and the parsing of their responses, which can contain passwords.
- *
- * A failed call's outcome is `rejected` if OCP has certainly refused it, and `unknown` if it may have been executed.
- * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
- */
+/** The takeover and precheck requests, and the parsing of their responses, which can contain passwords. */
 import { describe, expect, it } from 'vitest';
 import type { FailureKind } from '../../../../src/domain/failure/failure.ts';
 import type { OcpError } from '../../../../src/ports/ocp-client.ts';

@@ -1,8 +1,7 @@
 /**
  * Reading and controlling tasks, and what each version of OCP is sent. A stub server plays the OCP.
  *
- * A client reads OCP's version before the first call that depends on it. `replyInTurn` gives each reply once, and then
- * repeats the last. `requestBodies` has only the bodies of writes.
+ * A client reads OCP's version before the first call that depends on it.
  */
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../../../../src/domain/cluster/task.ts';
@@ -182,7 +181,7 @@ describe("a task's subtasks", () => {
       { id: 2, name: 'Pre check for create host', status: 'DISREGARDED' },
     ]);
 
-    // This is OCP's name for the subtask that checks a new host. DISREGARDED means skipped.
+    // This is OCP's name for the subtask that checks a new host.
     expect(subtasks).toMatchObject([{ failureKind: 'host-check-failed' }, { failureKind: undefined }]);
   });
 

@@ -1,8 +1,4 @@
-/**
- * The HTTP client's backoffs and its log. A stub server plays OCP hz, and the client's clock is `clock.nowMs`.
- *
- * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
- */
+/** The HTTP client's backoffs and its log. A stub server plays OCP hz. */
 import { describe, expect, it } from 'vitest';
 import type { OcpCallLogEntry } from '../../../../src/ocp/http/call-log.ts';
 import {

@@ -1,11 +1,8 @@
 /**
  * What a response says about the outcome of a call, and what users are told. A stub server plays OCP hz.
  *
- * The outcome is `rejected` if OCP has certainly refused the call, and `unknown` if it may have been executed or may work
- * next time. `fetchTask` stands for any read, and `retryTask` for any write.
- *
- * The client logs in with an access key, unless a test gives it a password. `replyWithError` sends OCP's envelope with
- * an HTTP status, a code and a message, and `replyWithJson` sends exactly the given JSON.
+ * `fetchTask` stands for any read, and `retryTask` for any write. The client logs in with an access key, unless a test
+ * gives it a password.
  */
 import { describe, expect, it } from 'vitest';
 import type { OcpConnection } from '../../../../src/ocp/http/connection.ts';

@@ -1,8 +1,7 @@
 /**
  * What reaches an OCP and how often, directly or through a proxy. A stub server plays OCP hz.
  *
- * `fetchTask` stands for any read, and `retryTask` for any write. A failed call has the outcome `not-sent` if it
- * certainly has not reached OCP, and `unknown` if it may have.
+ * `fetchTask` stands for any read, and `retryTask` for any write.
  */
 import crypto from 'node:crypto';
 import { once } from 'node:events';

@@ -1,9 +1,8 @@
 /**
- * The console actions that the demo's panel offers, and what each one changes. An action's ID is its kind, its OCP and its
- * subject, such as `start-cluster/hz/payments:1001`. `runAction` returns whether the action was on offer.
+ * The console actions that the demo's panel offers, and what each one changes.
  *
- * OCP hz has the example clusters and two OBProxies: `obproxy_orders`, which serves `orders:1002` from a host of its own,
- * and `obproxy_history`, which shares a host with its cluster. OCP sh has only idle hosts.
+ * OCP hz has the example clusters and two OBProxies: `obproxy_orders`, which serves `orders:1002` from a host of its
+ * own, and `obproxy_history`, which shares a host with its cluster. OCP sh has only idle hosts.
  */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createDemoPanelFactory } from '../../../../src/simulators/ocp/factory.ts';

@@ -40,7 +40,6 @@ describe('a simulated OCP', () => {
 
     const outcome = await ocp.createBackupStrategy(CLUSTER_ID, { ...parseStrategy(), scope: 'app' });
 
-    // The outcome has no `taskId`.
     expect(outcome).toEqual({ kind: 'accepted' });
   });
 });

@@ -20,7 +20,6 @@ describe('the log of a subtask that has lost its host', () => {
 
     expect(task.logs[subtask.id]).toMatch(/Context\{.*failedMessage=.*common frames omitted.*Set state/s);
 
-    // The reason names the lost host, such as `payments-a1`.
     expect(await hz.ocp.fetchSubtaskFailure(id, subtask.id)).toEqual({
       detail: expect.stringMatching(/^payments-\w+ is not responding$/),
     });

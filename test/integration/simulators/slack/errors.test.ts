@@ -1,9 +1,6 @@
 /**
- * The simulator's Web API must reject invalid calls with the same error codes as Slack. The bot, U0MOVEOUT, is a member of
- * the channel C0ONCALL and the private G0DBA.
- *
- * The example workspace also has the public channel C0GENERAL without the bot, the deactivated user U0GONE, the user
- * group S0DBA, and the disabled one S0OLD.
+ * The simulator's Web API must reject invalid calls with the same error codes as Slack. The bot, U0MOVEOUT, is a member
+ * of the channel C0ONCALL and the private G0DBA.
  */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
@@ -25,7 +22,6 @@ const harness = await startSlackHarness({ seed });
 afterAll(() => harness.stop());
 
 const ONCALL = { channel: 'C0ONCALL' };
-/** The timestamps of a message from the bot and of one from Ada. */
 const botMessageTs = String((await harness.call('chat.postMessage', { ...ONCALL, text: 'from the bot' })).ts);
 await harness.ada.postMessage('C0ONCALL', 'from Ada');
 const userMessageTs = (await harness.ada.waitForMessage('C0ONCALL', /^from Ada$/)).ts;

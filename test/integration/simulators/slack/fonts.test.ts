@@ -1,6 +1,6 @@
 /**
- * The simulator's page brings its own emoji font, with only the emojis that Moveout uses. A comment in its stylesheet has
- * the command that builds that font.
+ * The simulator's page brings its own emoji font, with only the emojis that Moveout uses. A comment in its stylesheet
+ * has the command that builds that font.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,10 +1,6 @@
 /**
- * The simulator must enforce Slack's Block Kit limits, because other tests rely on it to check the bot's UI. The numbers
- * are from Slack's Block Kit reference. Like Slack, the simulator names an invalid field with a JSON pointer.
- *
- * `buildActions` makes a block of its `elements`, and `buildChoices` an element with that many `options` (two by default),
- * whose values count from '0'. A text is an object whose own `text` has the characters. Slack rejects an invalid modal
- * with `invalid_arguments`.
+ * The simulator must enforce Slack's Block Kit limits, because other tests rely on it to check the bot's UI. The
+ * numbers are from Slack's Block Kit reference. Like Slack, the simulator names an invalid field with a JSON pointer.
  */
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';

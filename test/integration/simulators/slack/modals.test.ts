@@ -1,7 +1,4 @@
-/**
- * The simulator's modals must behave like Slack's. Ada is the user, and a minimal client plays the bot. Unless a test says
- * otherwise, a modal has the title "One", an input is optional, and its element has the action ID `a`.
- */
+/** The simulator's modals must behave like Slack's. A minimal client plays the bot. */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import {

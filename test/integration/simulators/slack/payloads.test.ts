@@ -1,4 +1,4 @@
-/** The payloads that the simulator sends to the bot must match those recorded from the real Slack. Ada is the user. */
+/** The payloads that the simulator sends to the bot must match those recorded from the real Slack. */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import {
@@ -85,7 +85,7 @@ describe('the event for opening the App Home', () => {
 
 describe('the payload of a submission', () => {
   it('includes every field, with null or [] for an empty one', async () => {
-    // Each input is optional, and its element has the action ID `a`. Only the menu has a value, its initial option "1".
+    // Only the menu has a value, its initial option "1".
     const blocks: JsonObject[] = [
       buildInput('text', buildTextInput()),
       buildInput('boxes', buildChoices('checkboxes')),

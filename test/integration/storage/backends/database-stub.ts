@@ -15,7 +15,6 @@ export const NO_ROW_CHANGED = ['\0\0\0\0\0\0\0'];
 const { fromCharCode } = String;
 const withLength = (text: string) => fromCharCode(text.length) + text;
 
-/** Encodes an error. */
 export function encodeError(errno: number, sqlState = 'HY000'): QueryReply {
   return [`\xff${fromCharCode(errno % 256, errno >> 8)}#${sqlState}no`];
 }

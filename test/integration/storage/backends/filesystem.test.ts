@@ -3,9 +3,6 @@
  *
  * A file is written to the folder `unfinished`, and then renamed. The lease is the file `lease-<n>` with the highest
  * number, and each new leader creates the next one. The leader keeps its file locked with `flock`.
- *
- * The tests under "the filesystem backend" are in `test/support/storage/backend-contract.ts`. `openAsLeader` opens the
- * directory and acquires its lease. `createFilesystemBackend` takes a function that says whether the lease is held.
  */
 import childProcess from 'node:child_process';
 import fs, { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
@@ -156,7 +153,7 @@ describe('a disk error', () => {
 });
 
 describe('the lease', () => {
-  /** Returns another process's access to the lease. Its `readHolder` finds nobody if the lease is free to take. */
+  /** Returns another process's access to the lease. */
   const connectProcess = () => createFilesystemLeaseStore(directory, '');
 
   it('is locked by a `flock` that gets no environment, and so no secrets', async () => {

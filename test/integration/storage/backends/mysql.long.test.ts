@@ -1,10 +1,4 @@
-/**
- * The MySQL backend against real servers: the contracts of every backend, and what only a database can get wrong.
- *
- * `test/support/storage/backend-contract.ts` has the tests under "the MySQL backend".
- *
- * `openTestStorage` only connects. `openAsLeader` also acquires the lease, which creates the tables.
- */
+/** The MySQL backend against real servers: the contracts of every backend, and what only a database can get wrong. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   describeStorageContract,

@@ -3,7 +3,7 @@
  * mysql.long.test.ts uses real ones.
  *
  * Each write is a transaction that first locks the lease's row. After any error, the backend opens a new connection,
- * which begins with `set up session`. A write that was certainly not stored fails with the code `storage-failed`.
+ * which begins with `set up session`.
  */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { StorageError } from '../../../../src/ports/errors.ts';
@@ -53,7 +53,8 @@ const LEASE_ROW = encodeRow({ id: '1' });
 
 /**
  * Opens a database that gives each statement its scripted replies in turn. Any other statement succeeds: every file
- * contains "old", the only listed one is `active/a`, and the lease, at renewal 7, belongs to whoever last tried to take it.
+ * contains "old", the only listed one is `active/a`, and the lease, at renewal 7, belongs to whoever last tried to take
+ * it.
  *
  * @returns The storage, the names of the statements received so far, and the SQL that each name last stood for.
  */

@@ -1,6 +1,6 @@
 /**
- * With a key configured, each record has a second line that signs its path and its text. A record that anyone else wrote
- * is rejected, with an error that names the key's setting, MOVEOUT_KEY_FILE.
+ * With a key configured, each record has a second line that signs its path and its text. A record that anyone else
+ * wrote is rejected, with an error that names the key's setting, MOVEOUT_KEY_FILE.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { StorageBackend } from '../../../../src/ports/storage.ts';
