@@ -26,7 +26,7 @@ import {
   type SlackConnectionConfig,
 } from '../slack/client/web-client.ts';
 import type { ListenerContext } from '../slack/context.ts';
-import { createPasswordAttemptLimiter } from '../slack/form/password-attempts.ts';
+import { createPasswordGuessLimiter } from '../slack/form/password-guesses.ts';
 import { registerListeners } from '../slack/listeners/routes.ts';
 import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
 import { createCredentialDelivery } from '../slack/publisher/direct-messages.ts';
@@ -150,7 +150,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
       leader: socketMonitor,
     }),
     modalSessions: createModalSessionStore(),
-    passwordAttempts: createPasswordAttemptLimiter(),
+    passwordGuesses: createPasswordGuessLimiter(),
     fetchCardLink: createCardLinkFetcher(engineContext, clients),
   };
 

@@ -33,11 +33,11 @@ const PASSED: CheckOutcome = { kind: 'passed' };
 /**
  * Creates the checks of the tokens, the scopes, the channel, the user groups and the users.
  *
- * @param scope Startup omits the users, because each of them takes a call to Slack.
+ * @param occasion Startup omits the users, because each of them takes a call to Slack.
  */
 export function createSlackChecks(
   options: SlackCheckOptions,
-  scope: 'doctor' | 'startup' = 'doctor',
+  occasion: 'doctor' | 'startup' = 'doctor',
 ): DiagnosticCheck[] {
   const { client, appClient, config } = options;
 
@@ -67,7 +67,7 @@ export function createSlackChecks(
     );
     checks.push(requireBotToken(groupCheck));
   }
-  if (scope === 'startup') return checks;
+  if (occasion === 'startup') return checks;
 
   for (const [setting, allowlist] of allowlists) {
     if (allowlist === undefined || allowlist.users.length === 0) continue;
@@ -139,8 +139,8 @@ async function checkSocketMode(appClient: WebClient): Promise<CheckOutcome> {
 async function checkSameApp({ client, appClient, channel }: SlackCheckOptions): Promise<CheckOutcome> {
   const [auth, { app_id: appTokenAppId }] = await Promise.all([client.auth.test(), appClient.auth.test()]);
   const workspace = await fetchGroupWorkspace(client, toBotIdentity(auth), channel);
-  const scope = workspace === undefined ? {} : { team_id: workspace };
-  const botAppId = (await client.bots.info({ bot: auth.bot_id ?? '', ...scope })).bot?.app_id;
+  const team = workspace === undefined ? {} : { team_id: workspace };
+  const botAppId = (await client.bots.info({ bot: auth.bot_id ?? '', ...team })).bot?.app_id;
 
   if (botAppId === undefined || appTokenAppId === undefined) {
     return { kind: 'skipped', message: 'Slack did not report which app each token belongs to.' };

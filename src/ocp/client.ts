@@ -44,17 +44,17 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
   });
   const recentLists = cacheLists(LIST_CACHE_MS);
 
-  const listsByScope = new WeakMap<object, OcpListFetchers>();
-  function getScopedLists(scope?: object): OcpListFetchers | undefined {
-    if (scope === undefined) return undefined;
-    if (!listsByScope.has(scope)) listsByScope.set(scope, cacheLists(Number.POSITIVE_INFINITY));
-    return listsByScope.get(scope);
+  const listsByCacheKey = new WeakMap<object, OcpListFetchers>();
+  function getSharedLists(cacheKey?: object): OcpListFetchers | undefined {
+    if (cacheKey === undefined) return undefined;
+    if (!listsByCacheKey.has(cacheKey)) listsByCacheKey.set(cacheKey, cacheLists(Number.POSITIVE_INFINITY));
+    return listsByCacheKey.get(cacheKey);
   }
 
   const client: OcpClient = {
     name: connection.name,
-    ...createClusterApi(api, (scope) => getScopedLists(scope) ?? lists),
-    recent: createClusterApi(api, (scope) => getScopedLists(scope) ?? recentLists),
+    ...createClusterApi(api, (cacheKey) => getSharedLists(cacheKey) ?? lists),
+    recent: createClusterApi(api, (cacheKey) => getSharedLists(cacheKey) ?? recentLists),
     ...createCredentialApi(api),
     fetchVersion: () => fetchVersion(api),
     hasMoveOutOptions,

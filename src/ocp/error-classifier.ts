@@ -60,7 +60,7 @@ const CLUSTER_PHRASE = String.raw`(?:(?:the|this) )?(?:primary |standby )?(?:oce
 const PRIMARY_PHRASE = String.raw`(?:the|its) primary(?: cluster)?(?: \S+)?`;
 
 /**
- * The two objections that a migration resolves automatically, and that may therefore be waived.
+ * The two objections that a migration resolves automatically, and that may therefore be tolerated.
  * Each pattern covers a whole sentence, so that a second problem cannot hide behind the first.
  */
 const WAIVABLE_SENTENCES: Partial<Record<FailureKind, readonly string[]>> = {
@@ -112,8 +112,8 @@ export function classifyError({ status, code, messages }: ErrorResponse): Failur
   const reasons = uniq(messages).filter((message) => message !== '');
   const definiteKind = findKind(DEFINITE_CODES, code);
   if (definiteKind !== undefined) {
-    // Moveout may waive some objections, such as "another OCP still manages the cluster". The code names only the
-    // first problem, so an error with further problems stays unclassified, or they would be waived too.
+    // Moveout may tolerate some objections, such as "another OCP still manages the cluster". The code names only the
+    // first problem, so an error with further problems stays unclassified, or they would be tolerated too.
     const hasOtherProblem =
       definiteKind in WAIVABLE_SENTENCES && reasons.length > 1 && !isOnlyObjection(definiteKind, reasons);
     return hasOtherProblem ? undefined : { kind: definiteKind, certainty: 'definite' };

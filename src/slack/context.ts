@@ -7,7 +7,7 @@ import type { Clock, ErrorReporter, Logger } from '../ports/runtime.ts';
 import type { UserDirectory } from '../ports/slack.ts';
 import type { CursorStore } from '../ports/storage.ts';
 import type { SlackClients } from './client/web-client.ts';
-import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
+import type { PasswordGuessLimiter } from './form/password-guesses.ts';
 import type { ModalSessionStore } from './modals/modal-sessions.ts';
 import type { RequestView, ViewContext } from './text/view-context.ts';
 
@@ -36,7 +36,7 @@ export interface ListenerContext extends SlackContext {
   /** Whether Slack is the simulator, as in the demo and in practice mode. */
   readonly isSlackSimulated?: boolean;
   readonly modalSessions: ModalSessionStore;
-  readonly passwordAttempts: PasswordAttemptLimiter;
+  readonly passwordGuesses: PasswordGuessLimiter;
   readonly log: Logger;
   readonly diagnosticChecks: readonly DiagnosticCheck[];
   /** Fetches the permalink of a request's card; `undefined` if there is no card or Slack fails. */

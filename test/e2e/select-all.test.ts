@@ -28,7 +28,7 @@ async function submitAndCancel(form: ModalDriver, subject: string) {
   const card = await waitForCardAction(ada, 'approve', subject);
   const { clusters } = await app.getStatus(card);
   await clickCardAction(ada, card, 'cancel');
-  await app.waitForStatus(card, ({ closed }) => closed !== undefined);
+  await app.waitForStatus(card, ({ termination }) => termination !== undefined);
   return { card, keys: clusters.map(({ key }) => key) };
 }
 

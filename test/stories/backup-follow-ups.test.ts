@@ -32,7 +32,7 @@ import { giveStrategies } from './backup-steps.ts';
 /** Closes the open follow-ups of these kinds, and fails if Moveout asks for a reason. */
 async function closeWithoutReason(story: StoryDriver, ...kinds: FollowUpKind[]): Promise<void> {
   const followUps = story.getStatus().followUps.filter(({ kind }) => kinds.includes(kind));
-  expect(await story.attempt('close-follow-ups', { followUps })).toBeUndefined();
+  expect(await story.tryAction('close-follow-ups', { followUps })).toBeUndefined();
 }
 
 describe('the backup check', () => {

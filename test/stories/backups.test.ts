@@ -81,7 +81,7 @@ describe('a strategy that the target rejects', () => {
       await story.request();
       await waitAndExpect(story, ['backups-failed', 'open']);
 
-      await story.attempt('skip-backups', { coversRest });
+      await story.tryAction('skip-backups', { coversRest });
 
       await waitAndExpect(story, states);
       expect(story.listFollowUps()).toContain('backups-off');

@@ -8,7 +8,7 @@
 import { describe, expect, it } from 'vitest';
 import { measureBatch } from '../support/stories/batch-benchmark.ts';
 import { MAX_MIGRATION_CALLS, measureMigrations } from '../support/stories/migration-benchmark.ts';
-import { OCP_SCOPES } from '../support/world/scenario.ts';
+import { OCP_ENDPOINTS } from '../support/world/scenario.ts';
 
 describe('the OCP calls of a request', () => {
   it('stay within their budget for one cluster, with at most 20 lists and exactly 2 prechecks', async () => {
@@ -17,9 +17,9 @@ describe('the OCP calls of a request', () => {
     const countCalls = (pattern: RegExp) => cost?.calls.filter((call) => pattern.test(call)).length;
 
     expect(cost?.calls.length).toBeLessThanOrEqual(MAX_MIGRATION_CALLS);
-    expect(countCalls(OCP_SCOPES.lists)).toBeLessThanOrEqual(20);
+    expect(countCalls(OCP_ENDPOINTS.lists)).toBeLessThanOrEqual(20);
     // One precheck comes before the move-out, and one before the takeover.
-    expect(countCalls(OCP_SCOPES.precheck)).toBe(2);
+    expect(countCalls(OCP_ENDPOINTS.precheck)).toBe(2);
   });
 
   it('do not grow from the first cluster of a batch to the last, and a check reads only the cluster lists', async () => {

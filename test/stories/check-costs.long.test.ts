@@ -6,14 +6,14 @@ import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { runStory, runWithoutBackups } from '../support/stories/story.ts';
 import { HOUR, SECOND, sleep } from '../support/system/virtual-time.ts';
 import { fillForm } from '../support/world/actors/slack-user.ts';
-import { OCP_SCOPES } from '../support/world/scenario.ts';
+import { OCP_ENDPOINTS } from '../support/world/scenario.ts';
 
 describe('the cost of checks', () => {
   it('is no event and one list from each OCP an hour for a month, with a reminder every morning', () =>
     runWithoutBackups(async (story) => {
       const days = 30;
       const eventCount = story.countEvents();
-      const listClusterReads = story.watchCalls(OCP_SCOPES.clusters);
+      const listClusterReads = story.watchCalls(OCP_ENDPOINTS.clusters);
 
       // Setting the clock forward spares a month of ticks.
       for (let hour = 0; hour < days * 24; hour++) {
@@ -39,8 +39,8 @@ describe('the cost of checks', () => {
         await story.waitHours(1);
         expect(story.listFollowUps().filter((kind) => kind === 'unmanaged')).toHaveLength(25);
       }
-      const listClusterReads = story.watchCalls(OCP_SCOPES.clusters);
-      const listHostReads = story.watchCalls(OCP_SCOPES.hosts);
+      const listClusterReads = story.watchCalls(OCP_ENDPOINTS.clusters);
+      const listHostReads = story.watchCalls(OCP_ENDPOINTS.hosts);
 
       await story.checkFollowUps();
 

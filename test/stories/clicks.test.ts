@@ -6,7 +6,7 @@
  * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
  * the modal was accepted. `complete` does both.
  * `orders` is a primary (1002) with a standby (1003). A message's `ts` grows with time, and the card has the `ts` 0.
- * `trial.attempt` takes an action without any Slack message, and `trial.clickCard` clicks the card as the approver.
+ * `trial.tryAction` takes an action without any Slack message, and `trial.clickCard` clicks the card as the approver.
  * `skipBackups` waits for a stall on backups, and continues without them. `setUpBackups` creates the missing strategies
  * in an OCP's console.
  * `trial.migrate` requests and approves `payments`, and waits until it has ended or stalled. A target that rejects the
@@ -127,7 +127,7 @@ describe('a click', () => {
   it('on Details shows an archived request to its requester, even after they have left the channel', () =>
     runTrial({}, async (trial) => {
       await trial.request({ startsInMinutes: 60 });
-      await trial.attempt('cancel');
+      await trial.tryAction('cancel');
       await trial.waitMinutes(2);
       expect(trial.isArchived()).toBe(true);
       vi.spyOn(trial.getContext().users, 'checkRole').mockResolvedValue('not-in-channel');
@@ -143,7 +143,7 @@ describe('a click', () => {
       // `payments` migrates as the canary, and `orders` is canceled.
       await trial.request({ hasCanary: true });
       await trial.waitMinutes(4);
-      await trial.attempt('cancel');
+      await trial.tryAction('cancel');
       const { reason, approvers } = trial.getRequest().spec;
 
       expect((await sendClick(trial, 'details', {}, OUTSIDER))?.text()).not.toContain('orders');
@@ -220,7 +220,7 @@ describe('a confirmation', () => {
       prepare.mockResolvedValueOnce({ kind: 'allowed', unreachableOcps: ['sh'] });
       const late = await sendClick(trial, 'approve');
       const expired = await sendClick(trial, 'cancel', {}, REQUESTER);
-      await trial.attempt('cancel', { user: ADMIN });
+      await trial.tryAction('cancel', { user: ADMIN });
 
       // The first learns who was faster. The engine gets the spec and the unreachable OCP that they saw, and no secrets.
       const handle = vi.spyOn(trial.getEngine(), 'handleAction');

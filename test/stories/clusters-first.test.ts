@@ -22,7 +22,6 @@ import { ADMIN, APPROVER, REQUESTER } from '../support/world/slack.ts';
 import {
   addProxy,
   addProxyServer,
-  attemptProxyConfirmation,
   COUPONS,
   confirmProxy,
   getProxyFollowUps,
@@ -31,6 +30,7 @@ import {
   PROXY_NAME,
   TWO_CLUSTERS,
   takeOverProxy,
+  tryProxyConfirmation,
 } from './proxy-steps.ts';
 
 function runWithProxyOnOwnHosts(script: (story: StoryDriver) => Promise<void>): Promise<void> {
@@ -127,7 +127,7 @@ describe('an OBProxy that moves after its clusters', () => {
       // A rollback pauses the request, so `logistics` may still leave.
       await story.click('roll-back');
       await waitAndExpect(story, ['rolled-back', 'open']);
-      expect(await attemptProxyConfirmation(story)).toBe('action-unavailable');
+      expect(await tryProxyConfirmation(story)).toBe('action-unavailable');
 
       await story.click('cancel');
       await confirmProxy(story);

@@ -6,7 +6,7 @@
  * The source also has its metadata cluster, and `orders` is a primary (1002) with a standby (1003).
  * `request` submits and approves a request, which `startsInMinutes` keeps waiting. `slack.ask` types a subcommand, by
  * default as APPROVER, and returns the response as JSON.
- * `attempt` takes an action on the newest request. `request` is for all of these clusters unless it names some, and
+ * `tryAction` takes an action on the newest request. `request` is for all of these clusters unless it names some, and
  * comes from REQUESTER. Only the form has the field `phrase`.
  */
 
@@ -90,11 +90,11 @@ describe('a command with a name', () => {
     }));
 
   it('shows the last request if none is open, and every open one that a name matches', () =>
-    runTrial({ requests }, async ({ request, attempt, slack, getEngine, getRequest }) => {
+    runTrial({ requests }, async ({ request, tryAction, slack, getEngine, getRequest }) => {
       // Both requests of this story are for all clusters.
       const canceled = await request({ startsInMinutes: 60 });
       const beforeCancellation = getRequest();
-      await attempt('cancel');
+      await tryAction('cancel');
       expect(await slack.ask('status')).toContain(canceled);
 
       // The history of one cluster leaves out the others of its request.
@@ -210,16 +210,16 @@ describe('access to the commands', () => {
 
 describe('App Home', () => {
   it("starts with what awaits this user's approval, and lists only their own ended requests", () =>
-    runTrial({ requests }, async ({ request, attempt, slack, world }) => {
+    runTrial({ requests }, async ({ request, tryAction, slack, world }) => {
       /** Lists the clusters in a user's App Home from the top, without the standby of `orders`. */
       const listClusters = async (user: string) =>
         (await slack.openHome(user))?.text().match(/[a-z]+(?=:10(?!03))/g);
 
       // `loyalty` has ended, `orders` is approved, `payments` has only APPROVER's approval, and `billing` has none.
       await request({ migrations: ['loyalty'], startsInMinutes: 60 });
-      await attempt('cancel');
+      await tryAction('cancel');
       await submitForm(world, { migrations: ['orders'], startsInMinutes: 60 });
-      await attempt('approve', { user: NOMINEE });
+      await tryAction('approve', { user: NOMINEE });
       await request({ migrations: ['payments'], needsTwoApprovals: true });
       await submitForm(world, { migrations: ['billing'] });
 
@@ -252,9 +252,9 @@ describe('App Home', () => {
     }));
 
   it("lists the user's last five ended requests even behind those of others, while the history lists 20", () =>
-    runTrial({}, async ({ request, attempt, slack, getEngine, getRequest }) => {
+    runTrial({}, async ({ request, tryAction, slack, getEngine, getRequest }) => {
       await request({ startsInMinutes: 60 });
-      await attempt('cancel');
+      await tryAction('cancel');
       const own = getRequest();
       const foreign = { ...own, spec: { ...own.spec, requester: ADMIN } };
       const ended = [...Array(30).fill(foreign), ...Array(10).fill(own)];
@@ -266,9 +266,9 @@ describe('App Home', () => {
     }));
 
   it('resumes a paused request with its button and a confirmation', () =>
-    runTrial({}, async ({ request, attempt, slack, getStatus }) => {
+    runTrial({}, async ({ request, tryAction, slack, getStatus }) => {
       await request({ startsInMinutes: 60 });
-      await attempt('pause');
+      await tryAction('pause');
       expect(getStatus().phase).toBe('paused');
 
       const home = await slack.openHome(APPROVER);

@@ -3,7 +3,7 @@
  *
  * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * `story.attempt` submits an action, by default as APPROVER, and returns its denial or `undefined`. Approval closes
+ * `story.tryAction` submits an action, by default as APPROVER, and returns its denial or `undefined`. Approval closes
  * after an hour. `stallOnRejectedTakeover` leaves the cluster unmanaged, with a target that works again.
  * `listMentions` has the replies that mention the requester.
  */
@@ -44,7 +44,7 @@ describe('a request that needs two approvals', () => {
         .getEngine()
         .submitRequest({ ...form, spec: { ...form.spec, approvers: [APPROVER, NOMINEE] } });
 
-      await Promise.all([story.attempt('approve'), story.attempt('approve')]);
+      await Promise.all([story.tryAction('approve'), story.tryAction('approve')]);
       await story.waitMinutes(58);
       expect(story.getStatus()).toMatchObject({ phase: 'awaiting-approval', approvedBy: [APPROVER] });
       expect(story.world.journal.list('post').at(-1)?.notified).toEqual([NOMINEE]);
@@ -60,7 +60,7 @@ describe('a request that needs two approvals', () => {
     runStory({}, async (story) => {
       await story.submit({ needsTwoApprovals: true });
 
-      await Promise.all([story.attempt('approve'), story.attempt('approve', { user: NOMINEE })]);
+      await Promise.all([story.tryAction('approve'), story.tryAction('approve', { user: NOMINEE })]);
 
       await waitAndExpect(story, ['migrated']);
       expect(story.listMentions().at(-1)?.notified).toEqual([REQUESTER, APPROVER, NOMINEE]);
@@ -77,7 +77,7 @@ describe('a decision', () => {
       // Only the requester holds the credentials, so an approval needs to know that their account is active.
       vi.spyOn(story.getContext().users, 'fetchAccountStatus').mockResolvedValue('unknown');
       expect(await prepare(APPROVER, 'approve')).toEqual({ kind: 'denied', denial: 'requester-unknown' });
-      expect(await story.attempt('approve')).toBe('requester-unknown');
+      expect(await story.tryAction('approve')).toBe('requester-unknown');
 
       // Nothing has failed that could be retried, and a stranger may not operate the request.
       expect(await prepare(APPROVER, 'retry')).toEqual({ kind: 'denied', denial: 'action-unavailable' });
@@ -87,7 +87,7 @@ describe('a decision', () => {
       });
 
       // A rejection is still possible. Its reason is free text, which might hold a secret.
-      expect(await story.attempt('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();
+      expect(await story.tryAction('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();
       expect(JSON.stringify(story.world.journal.list('log'))).not.toContain('pasted-by-mistake');
     }));
 
@@ -96,8 +96,8 @@ describe('a decision', () => {
       await stallOnRejectedTakeover(story);
 
       const [retryDenial, rollbackDenial] = await Promise.all([
-        story.attempt('retry'),
-        story.attempt('roll-back'),
+        story.tryAction('retry'),
+        story.tryAction('roll-back'),
       ]);
 
       expect(retryDenial).toBeUndefined();
@@ -117,7 +117,7 @@ describe('a decision', () => {
       await story.cause(breakOcp('bj', 'refused'));
 
       // bj might have taken the cluster over. A confirmation that did not say so counts as outdated.
-      expect(await story.attempt('retry', { unreachableOcps: [] })).toBe('stale-card');
+      expect(await story.tryAction('retry', { unreachableOcps: [] })).toBe('stale-card');
 
       // A real click opens the confirmation first, which names bj.
       await story.click('retry');

@@ -200,7 +200,7 @@ describe('the form skips', () => {
       expect(notice.text()).toMatch(new RegExp(`${firstId}\n.?orders:1002.*${secondId}.*ocp_meta`, 's'));
 
       // New Request does not offer a cluster that has left.
-      await trial.attempt('cancel');
+      await trial.tryAction('cancel');
       expect(trial.getStatus().requestableClusters.map(({ key }) => key)).not.toContain('billing:1010');
     }));
 

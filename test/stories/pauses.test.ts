@@ -14,7 +14,7 @@ describe('a request', () => {
   it('can be paused before its canary has started, but not before its approval', () =>
     runStory({ clusters: ['coupons', 'logistics'] }, async (story) => {
       await story.submit({ hasCanary: true, startsInMinutes: 10 });
-      expect(await story.attempt('pause')).toBe('action-unavailable');
+      expect(await story.tryAction('pause')).toBe('action-unavailable');
 
       await story.click('approve');
       await story.click('pause');

@@ -12,13 +12,13 @@ import { expectWait, requestAndWait, runWithProxyOnSharedHost, THREE_CLUSTERS } 
 import {
   addProxy,
   addProxyServer,
-  attemptProxyConfirmation,
   COUPONS,
   confirmProxy,
   getProxyFollowUps,
   LOGISTICS,
   PROXY_NAME,
   takeOverProxy,
+  tryProxyConfirmation,
 } from './proxy-steps.ts';
 
 /** Moves the OBProxy out when asked, and has the target reject the first takeover. */
@@ -273,7 +273,7 @@ describe('while the OBProxy is out', () => {
   it('its follow-up cannot be closed during a stall, and Retry continues the group', () =>
     runWithProxyOnSharedHost({}, async (story) => {
       await stallWhileOut(story);
-      expect(await attemptProxyConfirmation(story)).toBe('action-unavailable');
+      expect(await tryProxyConfirmation(story)).toBe('action-unavailable');
       expect(getProxyFollowUps(story)).toEqual({ odp: 'waiting' });
 
       await story.click('retry');
@@ -301,7 +301,7 @@ describe('while the OBProxy is out', () => {
 
       // The action itself is available, for the canary's own follow-ups.
       expect(story.listFollowUps()).toContain('credential-import');
-      expect(await attemptProxyConfirmation(story)).toBe('action-unavailable');
+      expect(await tryProxyConfirmation(story)).toBe('action-unavailable');
 
       await story.click('cancel');
       expect(getProxyFollowUps(story)).toEqual({ odp: 'due' });

@@ -81,7 +81,7 @@ export function getProxyFollowUps(story: StoryDriver, id?: string): Record<strin
 }
 
 /** Tries to close the OBProxy's follow-up without a reason, and returns the denial. */
-export async function attemptProxyConfirmation(story: StoryDriver, id = story.getRequest().id) {
+export async function tryProxyConfirmation(story: StoryDriver, id = story.getRequest().id) {
   const followUps = [{ kind: 'obproxy-move', proxy: PROXY_NAME }] as const;
   const action = { kind: 'close-follow-ups', versionToken: '', followUps } as const;
   return (await story.getEngine().handleAction(id, REQUESTER, action)).denial;
@@ -89,7 +89,7 @@ export async function attemptProxyConfirmation(story: StoryDriver, id = story.ge
 
 /** Closes the OBProxy's follow-up. Fails unless Moveout accepts that. */
 export async function confirmProxy(story: StoryDriver, id?: string): Promise<void> {
-  expect(await attemptProxyConfirmation(story, id)).toBeUndefined();
+  expect(await tryProxyConfirmation(story, id)).toBeUndefined();
   expect(getProxyFollowUps(story, id)).not.toHaveProperty(PROXY_NAME);
 }
 

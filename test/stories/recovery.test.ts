@@ -153,8 +153,8 @@ describe('in a console', () => {
 
       await story.useConsole(ocp, 'takeover');
 
-      // `attempt` returns the denial. Retry would take over a cluster that an OCP already manages.
-      expect(await story.attempt('retry')).toBeDefined();
+      // `tryAction` returns the denial. Retry would take over a cluster that an OCP already manages.
+      expect(await story.tryAction('retry')).toBeDefined();
       await waitAndExpect(story, [state]);
       expect(story.listOperations()).toEqual(['hz moveOut']);
     }),

@@ -87,7 +87,7 @@ describe("the log of a takeover's failed step", () => {
       // The clock check is part of the host check, which is the takeover's step that fails.
       await story.cause({ do: 'fail-clock-check', ocp: 'sh' });
       await story.submit();
-      await story.attempt('approve', { secrets: { 'proxyro@sys': { 'logistics:1005': 'of-proxyro' } } });
+      await story.tryAction('approve', { secrets: { 'proxyro@sys': { 'logistics:1005': 'of-proxyro' } } });
 
       await waitAndExpect(story, ['task-failed']);
 

@@ -9,7 +9,7 @@ export async function moveFirstClusterOut(trial: Trial): Promise<string> {
   const migrations = trial.hz.state().clusters.map(({ name, obClusterId }) => [`${name}:${obClusterId}`]);
   const form = { migrations: [], hasNoTarget: true, hasCanary: true };
   await trial.getEngine().submitRequest(await fillForm(trial.world, form, migrations));
-  await trial.attempt('approve');
+  await trial.tryAction('approve');
   await trial.waitMinutes(2);
 
   expect(trial.getStatus().phase).toBe('paused');

@@ -27,7 +27,7 @@ describe('the settings of the old strategies', () => {
       expect(await trial.slack.ask(`history ${id}`)).toContain(file.name);
 
       // Only the card of an ended request has the button.
-      await trial.attempt('cancel');
+      await trial.tryAction('cancel');
       expect((await trial.clickCard('summary'))?.text()).toContain(file.name);
 
       expect(trial.world.journal.list('file')).toMatchObject([file, file]);

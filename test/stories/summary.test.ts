@@ -36,7 +36,7 @@ describe('the settings of the old strategies', () => {
 
       // A request without follow-ups is archived by the next hourly check.
       const { followUps } = trial.getStatus();
-      expect(await trial.attempt('close-follow-ups', { followUps })).toBeUndefined();
+      expect(await trial.tryAction('close-follow-ups', { followUps })).toBeUndefined();
       await trial.waitHours(1.1);
       expect(trial.isArchived()).toBe(true);
 

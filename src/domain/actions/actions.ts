@@ -77,7 +77,7 @@ interface ActionRule {
 }
 
 const isAwaitingApproval = ({ request }: ActionContext) =>
-  !request.isApproved && request.closed === undefined;
+  !request.isApproved && request.termination === undefined;
 
 /** The rule of each action. `decideAction` applies it to a click. */
 export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
@@ -85,7 +85,7 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   reject: {
     role: 'approver',
     isAvailable: isAwaitingApproval,
-    toEvents: (_, { reason }) => [{ type: 'closed', outcome: 'rejected', reason }],
+    toEvents: (_, { reason }) => [{ type: 'terminated', outcome: 'rejected', reason }],
   },
   retry: {
     ...defineRecovery('retry'),
@@ -128,13 +128,17 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   cancel: {
     role: 'operator',
     isAvailable: ({ hasPending }) => hasPending,
-    toEvents: () => [{ type: 'closed', outcome: 'canceled' }],
+    toEvents: () => [{ type: 'terminated', outcome: 'canceled' }],
   },
   'hand-off': {
     role: 'operator',
     isAvailable: ({ active }) => active !== undefined,
     toEvents: (request) =>
-      listActiveIndex(request).map((migration) => ({ migration, type: 'ended', outcome: 'handed-off' })),
+      listActiveIndex(request).map((migrationIndex) => ({
+        migrationIndex,
+        type: 'ended',
+        outcome: 'handed-off',
+      })),
   },
   'close-follow-ups': {
     role: 'operator',
@@ -191,7 +195,7 @@ function defineRecovery(
     listObserved: listIndexes,
     toEvents: (request, { observations, waivedOcps }) =>
       listIndexes(request).map((index) => ({
-        migration: index,
+        migrationIndex: index,
         ...toRecoveryEvent(getMigration(request, index), action, waivedOcps, observations.get(index)),
       })),
   };
@@ -208,7 +212,10 @@ function defineBackupRecovery(action: RecoveryAction): ActionRule {
 
       // Each decision replaces the waived OCPs. This one asks nothing about them, so it repeats the earlier waiver.
       const migration = getMigration(request, index);
-      const event = { migration: index, ...toRecoveryEvent(migration, action, migration.waivedOcps ?? []) };
+      const event = {
+        migrationIndex: index,
+        ...toRecoveryEvent(migration, action, migration.waivedOcps ?? []),
+      };
       return [coversRest ? { ...event, coversRest } : event];
     },
   };

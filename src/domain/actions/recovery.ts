@@ -71,7 +71,7 @@ function canRepeatStep({ operation }: MigrationState, locations: ClusterLocation
   if (operation.kind !== 'succeeded') return true;
 
   // A successful operation is repeated only if it was a takeover, and its OCP does not have the cluster after all.
-  return intent.kind === 'takeover' && locations[intent.cluster] !== intent.ocp;
+  return intent.kind === 'takeover' && locations[intent.cluster] !== intent.role;
 }
 
 /** Whether a stalled migration may return its clusters to the source. */

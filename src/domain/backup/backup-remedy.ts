@@ -8,7 +8,7 @@ export type BackupRemedy =
   | 'retry-task'
   | 'await-task'
   | 'create-strategy'
-  | 'resume-schedule'
+  | 'enable-schedule'
   | 'check-strategy'
   | 'check-ocp';
 
@@ -50,7 +50,7 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
       return 'create-strategy';
     case 'paused':
       // It exists, but its schedule was active before the move and is now off.
-      return 'resume-schedule';
+      return 'enable-schedule';
     case 'unreadable':
       // Moveout cannot tell whether it is missing, so someone must look in the console.
       return 'check-strategy';

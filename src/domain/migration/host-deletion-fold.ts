@@ -22,12 +22,12 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
       return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
     case 'operation-intended': {
       // A takeover deletes no hosts.
-      if (event.intent.kind !== 'move-out') return hostDeletion;
+      if (event.operation.kind !== 'move-out') return hostDeletion;
 
       // Deletion requests are counted, to limit how often they are repeated. The move-out itself deletes hosts, so it
       // is the first request, and any from before a rollback are dropped. `hasOnlyTheseHosts` says that the source has
       // no other hosts, so that an empty inventory will be plausible afterward.
-      const { intent, hostsToDelete = [], hasOnlyTheseHosts } = event;
+      const { operation: intent, hostsToDelete = [], hasOnlyTheseHosts } = event;
       const withoutEarlierRequests = resetClusters(hostDeletion, [intent.cluster]);
       return addDeletionRequests(withoutEarlierRequests, { hosts: hostsToDelete, hasOnlyTheseHosts });
     }
@@ -92,7 +92,7 @@ function listOverriddenClusters(
   // operator goes on without the unreachable OCP of the open operation. If that is the source, the confirmation cannot
   // come for the operation's cluster.
   if (operation.kind !== 'none') {
-    const abandonsSource = isOcpAbandoned && operation.intent.ocp === 'source';
+    const abandonsSource = isOcpAbandoned && operation.intent.role === 'source';
     return abandonsSource ? [operation.intent.cluster] : [];
   }
 

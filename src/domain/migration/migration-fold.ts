@@ -54,7 +54,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       // reset is harmless for a takeover, because strategies are recreated only after the last one.
       return {
         ...omit(unstalled, ['areBackupsRecreated']),
-        operation: { kind: 'sent', intent: event.intent },
+        operation: { kind: 'sent', intent: event.operation },
       };
     case 'operation-accepted':
       if (operation.kind !== 'sent') throw new Error('no operation was sent');
@@ -145,7 +145,7 @@ function foldStall(
 
 /** Returns where a confirmed operation leaves its cluster. */
 function getLocationAfter(
-  { kind, ocp: role, cluster }: Operation,
+  { kind, role, cluster }: Operation,
   { knownLocations }: MigrationState,
 ): ClusterLocation {
   if (kind === 'takeover') return role;
@@ -184,19 +184,19 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
   if (operation.kind === 'none') throw new Error('no operation was sent');
 
   const knownLocations = { ...migration.knownLocations, [operation.intent.cluster]: location };
-  const closed = { ...migration, operation: NO_OPERATION, knownLocations };
+  const withoutOperation = { ...migration, operation: NO_OPERATION, knownLocations };
 
   // With all clusters in the source, the migration becomes a rollback, so that the move-out is not repeated.
-  if (isEveryClusterIn('source', knownLocations)) return { ...closed, destination: 'source' };
+  if (isEveryClusterIn('source', knownLocations)) return { ...withoutOperation, destination: 'source' };
 
   // An operation that leads away from the destination was meant to be undone, so no stall is needed. An example is the
   // target's takeover after an operator has chosen Roll Back.
-  if (!leadsToDestination(destination, operation.intent)) return closed;
+  if (!leadsToDestination(destination, operation.intent)) return withoutOperation;
 
   // The migration still needed the operation, so an operator must decide how it goes on. If another OCP has taken the
   // cluster over meanwhile, that move is the problem to report.
   const isSuperseded = isTakenOverByOther(operation.intent, knownLocations);
-  return { ...closed, stallReason: isSuperseded ? 'moved-externally' : 'task-rolled-back' };
+  return { ...withoutOperation, stallReason: isSuperseded ? 'moved-externally' : 'task-rolled-back' };
 }
 
 /** Applies an operator's recovery action. It ends the stall, may change the destination, and settles the open operation. */
@@ -221,7 +221,7 @@ function foldRecoveryDecision(migration: MigrationState, event: RecoveryChosenEv
   // `isOcpAbandoned` means that the operator goes on without the unreachable OCP of the open operation. The operation
   // is then closed. If OCP hz dies during the move-out of `payments`, for example, the cluster counts as unmanaged, so
   // that OCP sh can take it over. The destination cannot be abandoned, because the cluster is to end up in that OCP.
-  if (operation.kind !== 'none' && isOcpAbandoned && operation.intent.ocp !== destination) {
+  if (operation.kind !== 'none' && isOcpAbandoned && operation.intent.role !== destination) {
     return {
       ...next,
       knownLocations: { ...knownLocations, [operation.intent.cluster]: 'none' },

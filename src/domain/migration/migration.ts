@@ -232,7 +232,7 @@ export function findCompetingOcp(migration: MigrationState, action: ActionKind):
 /** Whether an operation brings its cluster closer to the destination. */
 export function leadsToDestination(
   destination: MigrationState['destination'],
-  { kind, ocp: role }: Operation,
+  { kind, role }: Operation,
 ): boolean {
   return kind === 'move-out' ? destination !== 'source' : role === destination;
 }
@@ -241,7 +241,12 @@ export function leadsToDestination(
  * Whether the preflight checks, the precheck and the credential delivery must pass before the next move-out. They
  * must until Moveout has moved a cluster out, even if someone else already has.
  */
-export function needsPreparation({ history, knownLocations, destination, operation }: Migration): boolean {
+export function awaitsFirstOwnMoveOut({
+  history,
+  knownLocations,
+  destination,
+  operation,
+}: Migration): boolean {
   if (operation.kind !== 'none' || destination === 'source') return false;
   return !history.hasMovedOut && Object.values(knownLocations).includes('source');
 }

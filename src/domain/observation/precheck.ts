@@ -35,7 +35,7 @@ export interface PrecheckResult {
   readonly cluster?: { readonly name: string; readonly obClusterId: number } | undefined;
 }
 
-/** When a precheck runs, which decides the objections that may be waived. */
+/** When a precheck runs, which decides the objections that may be tolerated. */
 export type PrecheckStage =
   /** `clusterCount` is the number of clusters in the migration. */
   | { readonly kind: 'before-move-out'; readonly clusterCount: number }
@@ -135,8 +135,8 @@ export function findPrecheckFailure(
 
   if (valid) return undefined;
 
-  // A refusal passes if all of its objections are waived. One that gives no reason does not.
-  const remaining = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
+  // A refusal passes if all of its objections are tolerated. One that gives no reason does not.
+  const remaining = objections.filter((objection) => !isTolerated(objection, clusterSpec, stage));
   if (objections.length > 0 && remaining.length === 0) return undefined;
 
   // The failure has the kind of the first remaining objection, and quotes OCP's words for all of them. The two flags
@@ -152,7 +152,7 @@ export function findPrecheckFailure(
 }
 
 /** Whether an objection of OCP may be ignored, because Moveout's next steps resolve it. */
-function isWaived({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage: PrecheckStage): boolean {
+function isTolerated({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage: PrecheckStage): boolean {
   // The takeover comes next, so no step is left that could resolve anything.
   if (stage.kind === 'before-takeover') return false;
 

@@ -137,7 +137,7 @@ export function orderByProxyGroup(
   const order = new Set<number>();
   for (const index of clusterKeys.keys()) {
     if (order.has(index)) continue;
-    for (const member of findProxyGroup(clusterKeys, proxies, index).migrations) order.add(member);
+    for (const member of findProxyGroup(clusterKeys, proxies, index).migrationIndexes) order.add(member);
   }
 
   return [...order].map((index) => migrations[index]).filter((migration) => migration !== undefined);
@@ -146,7 +146,7 @@ export function orderByProxyGroup(
 /** OBProxies that move out together, and the indexes of the migrations that run while they are out. */
 export interface ProxyGroup {
   readonly proxies: readonly ProxySpec[];
-  readonly migrations: readonly number[];
+  readonly migrationIndexes: readonly number[];
 }
 
 /**
@@ -178,5 +178,8 @@ export function findProxyGroup(
     }
   }
 
-  return { proxies: [...groupProxies], migrations: [...members].sort((first, second) => first - second) };
+  return {
+    proxies: [...groupProxies],
+    migrationIndexes: [...members].sort((first, second) => first - second),
+  };
 }

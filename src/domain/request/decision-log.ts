@@ -56,7 +56,7 @@ export function toDecision(
   }
 
   // Any other action concerns the clusters of one migration, or else those of the whole request.
-  const migration = 'migration' in event ? request.migrations[event.migration] : undefined;
+  const migration = 'migrationIndex' in event ? request.migrations[event.migrationIndex] : undefined;
   const clusters = migration?.clusters ?? request.migrations.flatMap((candidate) => candidate.clusters);
 
   // An override's event does not say what the operator has accepted, so that is taken from the stall: the names of the
@@ -66,7 +66,7 @@ export function toDecision(
     ...entry,
     clusters,
     // Reject closes the request with a reason.
-    detail: event.type === 'closed' ? event.reason : undefined,
+    detail: event.type === 'terminated' ? event.reason : undefined,
     skipped: listSkippedSubtasks(event, stall?.task?.subtasks ?? []),
     waivedOcps: getWaivedOcps(event),
     remainingHosts: action === 'take-over-anyway' ? stall?.hosts : undefined,

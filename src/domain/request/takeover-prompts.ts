@@ -26,7 +26,7 @@ export interface TakeoverPrompts {
   readonly hostOptions: Omit<HostOptions, 'known'>;
   readonly clusters: readonly string[];
   /** The clusters that OBProxies may log in to as proxyro. A takeover without that password might reset it. */
-  readonly proxied: readonly string[];
+  readonly possiblyProxiedKeys: readonly string[];
   /** The other primary clusters. They may still have an OBProxy, because OCP forgets one that has moved out. */
   readonly unlinked: readonly string[];
   /** The addresses of the hosts that the OCP must add. */

@@ -25,8 +25,8 @@ export function findNextDeadline(
   approvalTtlMs: number,
 ): Deadline | undefined {
   // A request that was rejected or canceled, or has already expired, starts nothing more and so has no deadline.
-  if (request.closed !== undefined) return undefined;
-  const expiry: LifecycleEvent = { type: 'closed', outcome: 'expired' };
+  if (request.termination !== undefined) return undefined;
+  const expiry: LifecycleEvent = { type: 'terminated', outcome: 'expired' };
 
   // An approval is valid from the last approver's click on. Its expiry affects only migrations that have yet to start.
   if (request.isApproved) {

@@ -75,14 +75,18 @@ export function estimateSchedule(
   const medianMs = getMedianDurationMs(migrations);
 
   // The migrations are laid out one after another. `end` is when all of them so far will have ended, and thus the
-  // earliest start (`since`) of the next.
+  // earliest start (`earliestStartAt`) of the next.
   const nights: EstimatedNight[] = [];
   let end = now;
   let totalMs = 0;
   for (const migration of remaining) {
     const start = isInProgress(migration)
       ? getEffectiveStart(migration, now)
-      : getNextStartTime({ spec, approvals: assumedApprovals, since: end.toISOString() }, end, calendar);
+      : getNextStartTime(
+          { spec, approvals: assumedApprovals, earliestStartAt: end.toISOString() },
+          end,
+          calendar,
+        );
     if (start === 'never') return undefined;
 
     // A migration that has to wait for the next permitted hours begins a new night.

@@ -123,14 +123,14 @@ export function getStartTime(constraints: StartConstraints, since: Date, now: Da
 
 /** Computes when a request's next migration may start. The result is that of {@link getStartTime}. */
 export function getNextStartTime(
-  { spec, approvals, since }: Pick<MigrationRequest, 'spec' | 'approvals' | 'since'>,
+  { spec, approvals, earliestStartAt }: Pick<MigrationRequest, 'spec' | 'approvals' | 'earliestStartAt'>,
   now: Date,
   configuredCalendar: Calendar,
 ): Date | 'never' {
-  // A request counts as approved from its last approval, and `since` is when the migration's turn came. After the clock
+  // A request counts as approved from its last approval, and `earliestStartAt` is when the migration's turn came. After the clock
   // was set back, these stored times may be in the future. They must not delay the migration.
   const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));
-  const approvedAt = clampToNow(approvals.at(-1)?.at ?? since);
+  const approvedAt = clampToNow(approvals.at(-1)?.at ?? earliestStartAt);
 
   // A migration may start at most two hours late, so it never does if the approval comes later than that after a fixed
   // start time.
@@ -141,5 +141,5 @@ export function getNextStartTime(
 
   // The approved off-peak hours apply even if the settings have changed since, but the freezes are the current ones.
   const calendar = { ...configuredCalendar, ...spec.hours };
-  return getStartTime({ start, calendar, approvedAt }, clampToNow(since), now);
+  return getStartTime({ start, calendar, approvedAt }, clampToNow(earliestStartAt), now);
 }

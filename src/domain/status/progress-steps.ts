@@ -9,12 +9,12 @@ import type { RequestSpec } from '../events/events.ts';
 import { listApprovedHosts } from '../migration/approved-hosts.ts';
 import type { Migration } from '../migration/migration.ts';
 import {
+  awaitsFirstOwnMoveOut,
   hasEndedByAbort,
   hasSucceeded,
   isEveryClusterIn,
   isPending,
   listSpecsInSource,
-  needsPreparation,
 } from '../migration/migration.ts';
 import { getClusterSpec } from '../request/request.ts';
 import type { MigrationObservation } from './observations.ts';
@@ -126,7 +126,7 @@ function listPreparationResults(
 ): ProgressStepState[] {
   const { startedAt, credentialFiles } = migration.history;
   // The preparation lasts until Moveout's first move-out. `startedAt` is set when the preflight checks pass.
-  const isPreparing = migration.outcome === undefined && needsPreparation(migration);
+  const isPreparing = migration.outcome === undefined && awaitsFirstOwnMoveOut(migration);
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
 
   // Unless the requester exports the credentials in the console, the preparation waits for a file for each cluster that
@@ -146,9 +146,9 @@ function listPreparationResults(
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
 function listSourceResults(migration: Migration): ProgressStepState[] {
   const { clusters, knownLocations, operation, clusterSpecs, hostDeletion, history, stallReason } = migration;
-  // `departed` lists the clusters that have ever left the source. One may be back, so its location must be checked too.
+  // `everLeftSource` lists the clusters that have ever left the source. One may be back, so its location must be checked too.
   const hasMovedOut = clusters.every(
-    (key) => history.departed.includes(key) && knownLocations[key] !== 'source',
+    (key) => history.everLeftSource.includes(key) && knownLocations[key] !== 'source',
   );
   const moveOut: ProgressStepState = { kind: 'move-out', isDone: hasMovedOut };
 

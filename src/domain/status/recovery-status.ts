@@ -50,7 +50,7 @@ export function deriveRecoveryStatus(
   if (operation.kind === 'none') return recovery;
 
   // The stored intent has the OCP's role, but users know it by its name.
-  const { kind, ocp: role } = operation.intent;
+  const { kind, role } = operation.intent;
   const taskId = operation.kind === 'task' ? operation.id : undefined;
   return { ...recovery, operation: { kind, ocp: getOcpName(request.spec, role), taskId } };
 }
@@ -74,7 +74,7 @@ function findDoubts(
   // operation, and to the `unconfirmedTakeovers`, which an operator gave up while they were open, as by rolling back.
   // An OCP in which the clusters were sighted may have them too.
   const roles = [...(history.unconfirmedTakeovers ?? [])];
-  if (operation.kind !== 'none') roles.unshift(operation.intent.ocp);
+  if (operation.kind !== 'none') roles.unshift(operation.intent.role);
   const possibleManagers = roles.map((role) => getOcpName(spec, role));
   for (const sighting of sightings) possibleManagers.push(sighting.ocp);
 

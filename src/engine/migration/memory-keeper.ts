@@ -31,7 +31,7 @@ export class MemoryKeeper {
     this.#set({ migration, watchedSince: getWatchStart(context) });
 
     // A new step has begun, so the previous one's timers are obsolete.
-    if (previousHistory?.changeSeq !== migration.history.changeSeq) {
+    if (previousHistory?.stepStartSeq !== migration.history.stepStartSeq) {
       this.noteProgress();
       this.#set({ recheckTimerStartedAt: undefined, dueAt: undefined });
     }
@@ -130,7 +130,7 @@ export class MemoryKeeper {
 
 /** Returns how long a running migration has been at its step, going by its events. */
 function getStoredWaitMs({ migration, wallClock }: StepContext): number {
-  const { changedAt } = migration.history;
-  if (changedAt === undefined || isPending(migration) || migration.stallReason !== undefined) return 0;
-  return Math.max(0, wallClock.getTime() - Date.parse(changedAt));
+  const { stepStartedAt } = migration.history;
+  if (stepStartedAt === undefined || isPending(migration) || migration.stallReason !== undefined) return 0;
+  return Math.max(0, wallClock.getTime() - Date.parse(stepStartedAt));
 }

@@ -23,7 +23,7 @@ import { checkTakeover } from './takeover.ts';
  *
  * @throws {UnknownFactError} If the outage lasts.
  */
-export async function resumeAfterOutage(
+export async function continueAfterOutage(
   attempt: Attempt,
   observation: DetailedObservation,
 ): Promise<StepResult> {

@@ -23,7 +23,7 @@ interface ProvidedPasswords {
  */
 export async function fetchProvidedPasswords(
   readPassword: PasswordProvider,
-  { source, proxied = [] }: Pick<RequestSpec, 'source' | 'proxied'>,
+  { source, possiblyProxiedKeys = [] }: Pick<RequestSpec, 'source' | 'possiblyProxiedKeys'>,
   clusterSpecs: readonly ClusterSpec[],
   known: RequestSecrets,
 ): Promise<ProvidedPasswords> {
@@ -44,9 +44,9 @@ export async function fetchProvidedPasswords(
       // form asks for none, and a later call is made only because a stored password is missing or was rejected.
       const lacksRoot = !(key in rootPasswords);
 
-      // Only a cluster that may be behind an OBProxy (`proxied`) needs that of proxyro@sys. A failure of the second
+      // Only a cluster that may be behind an OBProxy (`possiblyProxiedKeys`) needs that of proxyro@sys. A failure of the second
       // call is harmless for any other cluster, and also if that password is already known.
-      const needsProxyro = proxied.includes(key) && known['proxyro@sys']?.[key] === undefined;
+      const needsProxyro = possiblyProxiedKeys.includes(key) && known['proxyro@sys']?.[key] === undefined;
       if (lacksRoot || needsProxyro) missing[key] = { kind: 'failed', failure: error.failure };
     }
   };

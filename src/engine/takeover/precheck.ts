@@ -142,15 +142,15 @@ function createGiveUpCheck(
 ): () => Promise<boolean> {
   const deadline = monotonicClock.now().getTime() + timeouts.precheckMs;
 
-  // `changeSeq` is the position of the migration's last event that was more than an observation.
-  const getChangeSeq = ({ migrations }: MigrationRequest) =>
-    migrations.find(({ clusters }) => clusters.includes(key))?.history.changeSeq;
+  // `stepStartSeq` is the position of the migration's last event that was more than an observation.
+  const getStepStartSeq = ({ migrations }: MigrationRequest) =>
+    migrations.find(({ clusters }) => clusters.includes(key))?.history.stepStartSeq;
 
   return async () => {
     // A request that is no longer in the store counts as unchanged, so only the deadline applies.
     const current = (await requestStore.read(request.id))?.request ?? request;
     const isOverdue = monotonicClock.now().getTime() >= deadline;
-    const hasMigrationChanged = getChangeSeq(current) !== getChangeSeq(request);
+    const hasMigrationChanged = getStepStartSeq(current) !== getStepStartSeq(request);
     return isOverdue || hasMigrationChanged;
   };
 }
@@ -219,7 +219,7 @@ export async function precheckWithStoredSecrets(
 
   // The first attempt uses the stored secrets. If a password is missing, it fails without asking OCP. Every cluster
   // needs the root@sys password, and a cluster that may be behind an OBProxy also needs the proxyro@sys password.
-  const isProxied = spec.proxied?.includes(key) === true;
+  const isProxied = spec.possiblyProxiedKeys?.includes(key) === true;
   const missingPassword = findMissingPassword(stored, key, isProxied);
   const firstResult = missingPassword ?? (await precheckWith(stored));
 

@@ -28,7 +28,7 @@ async function fetchTakeoverRequirements(
   { requestStore }: Pick<EngineContext, 'requestStore'>,
   client: OcpClient,
   clusters: readonly (ClusterSpec | Cluster)[],
-  proxied: readonly string[],
+  possiblyProxiedKeys: readonly string[],
 ): Promise<Omit<TakeoverPrompts, 'passwords'>> {
   // The OCP must add the hosts that it does not know yet. The form has live clusters, and a recovery has their specs.
   const { known: knownHosts, ...hostOptions } = await client.fetchHostOptions();
@@ -40,7 +40,7 @@ async function fetchTakeoverRequirements(
   // may confirm instead that there is no OBProxy. The source forgets the links of an OBProxy that has moved out, so the
   // active requests, which have recorded their OBProxies, are searched too.
   const requests = await requestStore.listActive();
-  const proxiedKeys = [...proxied, ...requests.flatMap(listProxiedClusters)];
+  const proxiedKeys = [...possiblyProxiedKeys, ...requests.flatMap(listProxiedClusters)];
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
   const [proxiedPrimaries, unlinkedPrimaries] = partition(primaries, (cluster) => {
     const isLinked = 'proxyClusters' in cluster && cluster.proxyClusters.length > 0;
@@ -55,7 +55,7 @@ async function fetchTakeoverRequirements(
     ocp: client.name,
     hostOptions,
     clusters: clusters.map(getClusterKey),
-    proxied: proxiedPrimaries.map(getClusterKey),
+    possiblyProxiedKeys: proxiedPrimaries.map(getClusterKey),
     unlinked: unlinkedPrimaries.map(getClusterKey),
     newHosts,
     isOcpEmpty,
@@ -104,20 +104,20 @@ export async function fetchRecoveryPrompts(
   clusterSpecs: readonly ClusterSpec[],
 ): Promise<TakeoverPrompts> {
   const servedKeys = (spec.proxies ?? []).flatMap(({ serves }) => serves);
-  const proxiedKeys = [...(spec.proxied ?? []), ...servedKeys];
+  const proxiedKeys = [...(spec.possiblyProxiedKeys ?? []), ...servedKeys];
   const requirements = await fetchTakeoverRequirements(engine, client, clusterSpecs, proxiedKeys);
-  const { clusters, proxied } = requirements;
+  const { clusters, possiblyProxiedKeys } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
 
   // Every cluster needs its root password. The proxyro password is needed if the cluster may have an OBProxy
-  // (`proxied`), or if this OCP has demanded it: the migration's latest stall says that it was wrong or missing.
+  // (`possiblyProxiedKeys`), or if this OCP has demanded it: the migration's latest stall says that it was wrong or missing.
   const demanded = migrations
     .filter(
       ({ history: { stall } }) =>
         stall?.failure?.kind === 'wrong-proxyro-password' && stall.failure.ocp === client.name,
     )
     .flatMap((migration) => migration.clusters);
-  const neededKeys = { 'root@sys': clusters, 'proxyro@sys': [...proxied, ...demanded] };
+  const neededKeys = { 'root@sys': clusters, 'proxyro@sys': [...possiblyProxiedKeys, ...demanded] };
 
   // The dialog also has inputs for stored passwords, so that the operator can replace them. An input is required only
   // if a password that is needed is not stored, and no password command can provide it.

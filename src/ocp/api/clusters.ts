@@ -55,18 +55,18 @@ export function createListFetchers(api: OcpHttpClient): OcpListFetchers {
 
 export function createClusterApi(
   api: OcpHttpClient,
-  getLists: (scope?: object) => OcpListFetchers,
+  getLists: (cacheKey?: object) => OcpListFetchers,
 ): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts' | 'listProxies'> {
   return {
-    async listClusters(scope) {
-      const entries = await getLists(scope).clusters();
+    async listClusters(cacheKey) {
+      const entries = await getLists(cacheKey).clusters();
       return entries.map((entry) => toClusterSummary(api.connection.name, entry, entries));
     },
-    async listHosts(scope) {
-      return (await getLists(scope).hosts()).map(toInventoryHost);
+    async listHosts(cacheKey) {
+      return (await getLists(cacheKey).hosts()).map(toInventoryHost);
     },
-    listProxies: (scope) => getLists(scope).proxies(),
-    fetchCluster: (id, scope) => fetchCluster(api, getLists(scope), id),
+    listProxies: (cacheKey) => getLists(cacheKey).proxies(),
+    fetchCluster: (id, cacheKey) => fetchCluster(api, getLists(cacheKey), id),
   };
 }
 

@@ -162,8 +162,8 @@ export async function fetchGroupMembers(
   workspace: string | undefined,
 ): Promise<readonly string[]> {
   try {
-    const scope = workspace === undefined ? {} : { team_id: workspace };
-    return idsSchema.parse((await client.usergroups.users.list({ usergroup, ...scope })).users);
+    const team = workspace === undefined ? {} : { team_id: workspace };
+    return idsSchema.parse((await client.usergroups.users.list({ usergroup, ...team })).users);
   } catch (error) {
     if (getPlatformErrorCode(error) === 'no_such_subteam') return [];
     throw error;

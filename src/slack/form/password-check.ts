@@ -16,9 +16,9 @@ import { formatPlainFailure } from '../text/failures.ts';
 import { joinItems } from '../text/lists.ts';
 import { compact, escapeText } from '../text/mrkdwn.ts';
 import { getPasswordBlockId, OWN_PASSWORDS_OPTION } from './fields/passwords.ts';
-import { MAX_FAILED_ATTEMPTS } from './password-attempts.ts';
+import { MAX_WRONG_GUESSES } from './password-guesses.ts';
 
-const LOCKOUT_MESSAGE = `You have submitted incorrect passwords ${MAX_FAILED_ATTEMPTS} times. Try again in 15 minutes, or ask a colleague.`;
+const LOCKOUT_MESSAGE = `You have submitted incorrect passwords ${MAX_WRONG_GUESSES} times. Try again in 15 minutes, or ask a colleague.`;
 
 /** The OCP's verdict on the takeover inputs, or the response to the user if they could not be checked. */
 export type CredentialCheck =
@@ -31,7 +31,7 @@ export type CredentialCheck =
  * @throws {OcpError} If the OCP is unreachable.
  */
 export async function checkCredentials(
-  { engine, log, passwordAttempts }: Pick<ListenerContext, 'engine' | 'log' | 'passwordAttempts'>,
+  { engine, log, passwordGuesses }: Pick<ListenerContext, 'engine' | 'log' | 'passwordGuesses'>,
   userId: string,
   check: SecretCheck,
 ): Promise<CredentialCheck> {
@@ -39,7 +39,7 @@ export async function checkCredentials(
   const filledPrompt = check.prompts.passwords.find(({ account, clusters }) =>
     clusters.some((key) => check.secrets[account]?.[key] !== undefined),
   );
-  if (filledPrompt !== undefined && passwordAttempts.isBlocked(userId)) {
+  if (filledPrompt !== undefined && passwordGuesses.isBlocked(userId)) {
     log.warn('denied', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
     const message = filledPrompt.isRequired
       ? LOCKOUT_MESSAGE
@@ -47,11 +47,11 @@ export async function checkCredentials(
     return { kind: 'refused', response: rejectInputs({ [getPasswordBlockId(filledPrompt)]: message }) };
   }
 
-  // The attempt counts as wrong while it is checked, so that submitting many forms at once cannot exceed the limit.
-  const forgetAttempt = passwordAttempts.startAttempt(userId);
+  // The guess counts as wrong while it is checked, so that submitting many forms at once cannot exceed the limit.
+  const forgetGuess = passwordGuesses.startGuess(userId);
   const result = await engine.checkSecrets(check).catch((error: unknown) => {
     // An outage must not lock anyone out.
-    forgetAttempt();
+    forgetGuess();
     throw error;
   });
 
@@ -59,7 +59,7 @@ export async function checkCredentials(
   if (result.hasGuess) {
     log.warn('user entered a wrong database password', { user: userId });
   } else {
-    forgetAttempt();
+    forgetGuess();
   }
   return { kind: 'checked', result };
 }

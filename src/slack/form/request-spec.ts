@@ -51,7 +51,7 @@ export function toRequestSpec(form: FormModel): RequestSpec {
 
   // Without a target OCP, the request only moves the clusters out.
   if (prompts === undefined) return spec;
-  return { ...spec, target: prompts.ocp, proxied: listPossiblyProxied(prompts, values) };
+  return { ...spec, target: prompts.ocp, possiblyProxiedKeys: listPossiblyProxied(prompts, values) };
 }
 
 /** The yes-or-no settings of a spec. Each is either `true` or absent. */
@@ -102,8 +102,11 @@ function toMigrationSpecs(form: FormModel, prompts: TakeoverPrompts | undefined)
  * Lists the clusters that must never be taken over without their proxyro password, even if the stored one is lost.
  * Only a requester who omits that password has confirmed that there is no OBProxy.
  */
-function listPossiblyProxied({ proxied, unlinked }: TakeoverPrompts, values: FormValues): string[] {
-  return [...proxied, ...unlinked.filter((key) => !values.clustersWithoutProxyro?.includes(key))];
+function listPossiblyProxied(
+  { possiblyProxiedKeys, unlinked }: TakeoverPrompts,
+  values: FormValues,
+): string[] {
+  return [...possiblyProxiedKeys, ...unlinked.filter((key) => !values.clustersWithoutProxyro?.includes(key))];
 }
 
 /** Returns the request that submitting the form now would create, for estimates and warnings. */

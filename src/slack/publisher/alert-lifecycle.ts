@@ -49,7 +49,7 @@ export function planOpenAlert(
   previous: AlertState | undefined,
   { now, seq, admins }: { readonly now: Date; readonly seq: number; readonly admins: readonly string[] },
 ): AlertUpdate {
-  const { key, summary, migrations } = alert;
+  const { key, summary, migrationIndexes } = alert;
 
   // Earlier causes are remembered, so one that goes away and comes back mentions no one again.
   const causes = union(previous?.causes ?? [], alert.causes);
@@ -75,7 +75,7 @@ export function planOpenAlert(
       isReminder,
       causes,
       summary,
-      migrations,
+      migrationIndexes,
       seenSeq: seq,
       goneAt: undefined,
     },
@@ -89,8 +89,8 @@ function isReminderDue({ postedAt, isReminder }: AlertState, now: Date): boolean
 /** Plans an alert whose cause is gone. It ends with a decision, with the end of its migrations, or with an all-clear. */
 export function planClosingAlert(key: string, state: AlertState, view: RequestView): AlertUpdate {
   const { status, now } = view;
-  const { summary, migrations, goneAt = now.toISOString() } = state;
-  const clusters = status.clusters.filter(({ migrationIndex }) => migrations.includes(migrationIndex));
+  const { summary, migrationIndexes, goneAt = now.toISOString() } = state;
+  const clusters = status.clusters.filter(({ migrationIndex }) => migrationIndexes.includes(migrationIndex));
   const close = (ending: AlertEnding): AlertUpdate => ({
     kind: 'alert',
     key,

@@ -85,10 +85,10 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
 
 /** Says who closed a request, or why it expired; `undefined` if it was not closed. */
 export function formatClosure(view: RequestView): string | undefined {
-  const { closed, approvedBy, decisions } = view.status;
-  if (closed === undefined) return undefined;
+  const { termination, approvedBy, decisions } = view.status;
+  if (termination === undefined) return undefined;
 
-  if (closed.outcome === 'expired') {
+  if (termination.outcome === 'expired') {
     return approvedBy.length < view.spec.requiredApprovals
       ? 'The request was not approved in time.'
       : 'The request could not start within 30 days of its approval.';

@@ -62,7 +62,7 @@ export function formatDenial(
 /** Explains a click on a button that no longer applies, by saying what has happened since the card was shown. */
 function formatLateClick(
   kind: ActionKind,
-  { id, closed, endedAt, approvedBy, phase, followUps }: RequestStatus,
+  { id, termination, endedAt, approvedBy, phase, followUps }: RequestStatus,
 ): string {
   if (kind === 'close-follow-ups') {
     return followUps.every(isDue)
@@ -71,10 +71,10 @@ function formatLateClick(
   }
 
   // The request has ended. If a user canceled or rejected it, the message names them.
-  if (endedAt !== undefined && closed !== undefined) {
-    return closed.outcome === 'expired'
+  if (endedAt !== undefined && termination !== undefined) {
+    return termination.outcome === 'expired'
       ? 'This request has expired, so your click had no effect.'
-      : `${formatMention(closed.by)} has already ${closed.outcome} this request, so your click had no effect.`;
+      : `${formatMention(termination.by)} has already ${termination.outcome} this request, so your click had no effect.`;
   }
   if (endedAt !== undefined) return 'This request has already ended, so your click had no effect.';
 

@@ -161,7 +161,7 @@ export function listBackupSteps(
     'retry-task': `Open the failed task in ${ocpLink}, fix the cause, and retry the task there.`,
     'await-task': `Open the running task in ${ocpLink}, and let it finish.`,
     'create-strategy': manualStep,
-    'resume-schedule': `Turn the paused backup strategy on in ${page}.`,
+    'enable-schedule': `Turn the paused backup strategy on in ${page}.`,
     'check-strategy': `Check in ${page}, that the strategy exists and that Moveout's user may read it.`,
     'check-ocp': `Check that ${ocpLink} works.`,
   };

@@ -126,9 +126,9 @@ export function observeHost(
     retainedHosts: [{ ...hostRef, deleteIfOnline: true }],
   });
   const host = model.listed[cluster];
-  const listInventory = (ocp: 'source' | 'third'): InventoryHost[] => {
+  const listInventory = (role: 'source' | 'third'): InventoryHost[] => {
     if (host === undefined) return [];
-    const services = host.sharedWith === ocp ? [{ type: 'OB_CLUSTER', name: 'guest:1' }] : [];
+    const services = host.sharedWith === role ? [{ type: 'OB_CLUSTER', name: 'guest:1' }] : [];
     return [{ ...hostRef, status: host.isOffline ? 'OFFLINE' : 'ONLINE', services }];
   };
   const third: OcpListing =

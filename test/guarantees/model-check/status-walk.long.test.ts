@@ -47,7 +47,7 @@ const walks = fc.record({
   interruptions: fc.constantFrom<LifecycleEvent[]>(
     [],
     [{ type: 'paused' }],
-    [{ type: 'closed', outcome: 'canceled' }],
+    [{ type: 'terminated', outcome: 'canceled' }],
   ),
 });
 type Walk = typeof walks extends fc.Arbitrary<infer Value> ? Value : never;

@@ -5,8 +5,8 @@ import {
   CALENDARS,
   MIGRATIONS,
   type Milestone,
+  OCP_ENDPOINTS,
   OCP_FAILURES,
-  OCP_SCOPES,
   type OcpName,
   type RequestSetup,
   type Scenario,
@@ -39,7 +39,7 @@ const ocpOutage = fc.record({
   do: pick('ocp'),
   ocp,
   mode: pick('refused', 'timeout', 'slow', ...OCP_FAILURES),
-  scope: optional(45, pick(...keysOf(OCP_SCOPES))),
+  endpoints: optional(45, pick(...keysOf(OCP_ENDPOINTS))),
   seconds,
   rate,
 });
@@ -47,19 +47,26 @@ const lostWrite = fc.record({
   do: pick('ocp'),
   ocp: pick('hz', 'sh'),
   mode: pick('lost-response', 'late', 'gateway', 'refused', 'error-500'),
-  scope: pick('writes'),
+  endpoints: pick('writes'),
   seconds,
   rate,
 });
-const listScope = optional(60, pick('lists', 'clusters', 'hosts'));
+const listEndpoints = optional(60, pick('lists', 'clusters', 'hosts'));
 // The specification promises nothing for a list that is stale for over a minute, or empty for over five.
 const wrongList = fc.oneof(
-  fc.record({ do: pick('ocp'), ocp, mode: pick('stale'), scope: listScope, seconds: pick(20, 50), rate }),
+  fc.record({
+    do: pick('ocp'),
+    ocp,
+    mode: pick('stale'),
+    endpoints: listEndpoints,
+    seconds: pick(20, 50),
+    rate,
+  }),
   fc.record({
     do: pick('ocp'),
     ocp,
     mode: pick('empty'),
-    scope: listScope,
+    endpoints: listEndpoints,
     seconds: pick(20, 100, 280),
     rate,
   }),
@@ -68,7 +75,7 @@ const undeletedHosts = fc.record({
   do: pick('ocp'),
   ocp: pick('hz'),
   mode: pick('ignored', 'forbidden'),
-  scope: pick('delete-hosts'),
+  endpoints: pick('delete-hosts'),
   seconds,
 });
 const buttonClick = fc.record({
@@ -151,8 +158,8 @@ const opening = fc.oneof(
   pick<Step[]>(
     [{ on: 'approved', do: 'fail-task', ocp: 'hz' }],
     [{ on: 'approved', do: 'fail-task', ocp: 'sh' }],
-    [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 }],
-    [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 }],
+    [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', endpoints: 'precheck', seconds: 3 }],
+    [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', endpoints: 'precheck', seconds: 50 }],
     [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 250 }],
   ),
   fc.oneof(
@@ -166,7 +173,7 @@ const opening = fc.oneof(
       { on: 'stalled', do: 'wait', seconds: wait },
     ]),
     pick<OcpName>('hz', 'sh', 'bj', 'bj', 'bj').map((name): Step[] => [
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 100 },
       { on: 'moved-out', after: 5, do: 'console', ocp: name, action: 'takeover' },
     ]),
   ),

@@ -17,7 +17,7 @@ export const REGRESSIONS = {
     steps: [
       { on: 'approved', do: 'fail-task', ocp: 'hz' },
       { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
-      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', endpoints: 'precheck', seconds: 20 },
       { on: 'stalled', do: 'wait', seconds: 700 },
       { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
       { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 700, rate: 0.5 },
@@ -43,7 +43,7 @@ export const REGRESSIONS = {
   'shows a waived third OCP that comes back with the cluster before the migration has ended': {
     setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
     steps: [
-      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'tasks', seconds: 280 },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', endpoints: 'tasks', seconds: 280 },
       { on: 'move-out-accepted', after: 30, do: 'console', ocp: 'bj', action: 'takeover' },
       { on: 'move-out-accepted', after: 250, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700 },
       { on: 'stalled', after: 5, do: 'click', button: 'retry' },
@@ -64,11 +64,11 @@ export const REGRESSIONS = {
   'checks the hosts again after the cluster was back in the source': {
     setup: { requests: [{ migrations: ['coupons'] }], isPermissive: true },
     steps: [
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 40 },
       { on: 'moved-out', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
       { on: 'moved-out', after: 12, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
       { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
-      { on: 'stalled', after: 130, do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'hosts', seconds: 600 },
+      { on: 'stalled', after: 130, do: 'ocp', ocp: 'hz', mode: 'empty', endpoints: 'hosts', seconds: 600 },
     ],
   },
 
@@ -93,7 +93,7 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['loyalty'] }], hasThirdOcp: true, isPermissive: true },
     steps: [
       { on: 'move-out-succeeded', do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 100 },
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 40 },
       { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
       { on: 'stalled', do: 'wait', seconds: 600 },
     ],
@@ -104,7 +104,7 @@ export const REGRESSIONS = {
   'keeps a host on which another OCP lists a service that is neither a cluster nor an OBProxy': {
     setup: { requests: [{ migrations: ['billing'], hasNoTarget: true }], isSourceBare: true },
     steps: [
-      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', endpoints: 'writes', seconds: 3 },
       { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
       { on: 'approved', after: 70, do: 'change', change: 'host-shared' },
     ],

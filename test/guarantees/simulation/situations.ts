@@ -2,7 +2,7 @@
  * Scenarios that each put a rule to the test in their own way, and that random steps would hardly ever bring about.
  *
  * Clusters move from OCP hz to OCP sh, and bj is a third OCP. A step happens `on` a milestone of the migration, or `after`
- * some more seconds. `do` says what happens. For example, `{ do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck',
+ * some more seconds. `do` says what happens. For example, `{ do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck',
  * seconds: 40 }` makes sh refuse the connections of prechecks for 40 seconds, and `{ do: 'wait' }` keeps the operator away.
  * `test/support/world/scenario.ts` describes every setup, step and example cluster.
  *
@@ -38,7 +38,7 @@ const REJECT_TAKEOVER: Step = {
   do: 'ocp',
   ocp: 'sh',
   mode: 'forbidden',
-  scope: 'precheck',
+  endpoints: 'precheck',
   seconds: 3,
 };
 
@@ -54,8 +54,8 @@ export const SITUATIONS = {
   'does not repeat an operation whose response is lost': {
     setup: ONE_CLUSTER,
     steps: [
-      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
-      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'lost-response', scope: 'writes', seconds: 3 },
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'lost-response', endpoints: 'writes', seconds: 3 },
+      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'lost-response', endpoints: 'writes', seconds: 3 },
     ],
   },
 
@@ -64,8 +64,8 @@ export const SITUATIONS = {
   'does not repeat an operation that arrives late': {
     setup: ONE_CLUSTER,
     steps: [
-      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'late', scope: 'writes', seconds: 3 },
-      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'late', scope: 'writes', seconds: 3 },
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'late', endpoints: 'writes', seconds: 3 },
+      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'late', endpoints: 'writes', seconds: 3 },
     ],
   },
 
@@ -73,14 +73,14 @@ export const SITUATIONS = {
   // again only after the operator has chosen Resend (`sendsEachOperationOnce`).
   'asks an operator before it resends a takeover that left no trace': {
     setup: ONE_CLUSTER,
-    steps: [{ on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'gateway', scope: 'writes', seconds: 3 }],
+    steps: [{ on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'gateway', endpoints: 'writes', seconds: 3 }],
   },
 
   // The move-out reaches hz twice, and Moveout sees only the rejection of the second copy. It must follow the task of
   // the first one, and not try again (`sendsEachOperationOnce`).
   'follows a move-out whose duplicate OCP has rejected': {
     setup: ONE_CLUSTER,
-    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 }],
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', endpoints: 'writes', seconds: 20 }],
   },
 
   // The move-out fails, and its rollback reaches hz twice. Moveout sees only the rejection of the second copy, and must
@@ -89,7 +89,7 @@ export const SITUATIONS = {
     setup: ONE_CLUSTER,
     steps: [
       FAIL_MOVE_OUT,
-      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'duplicated', endpoints: 'writes', seconds: 20 },
       { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
     ],
   },
@@ -116,7 +116,7 @@ export const SITUATIONS = {
         do: 'ocp',
         ocp: 'sh',
         mode: 'lost-response',
-        scope: 'tenant-strategies',
+        endpoints: 'tenant-strategies',
         seconds: 200,
       },
       { on: 'takeover-succeeded', after: 1, do: 'restart', seconds: 100 },
@@ -130,8 +130,8 @@ export const SITUATIONS = {
   'waits for cluster lists that lag behind their tasks': {
     setup: ONE_CLUSTER,
     steps: [
-      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'stale', scope: 'clusters', seconds: 50 },
-      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'stale', scope: 'clusters', seconds: 50 },
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'stale', endpoints: 'clusters', seconds: 50 },
+      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'stale', endpoints: 'clusters', seconds: 50 },
     ],
   },
 
@@ -148,7 +148,7 @@ export const SITUATIONS = {
   'follows the cluster lists while the source reports an error for its tasks': {
     setup: ONE_CLUSTER,
     steps: [
-      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'tasks', seconds: 900 },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'error-500', endpoints: 'tasks', seconds: 900 },
     ],
   },
 
@@ -280,14 +280,14 @@ export const SITUATIONS = {
   'alerts in time when one delay follows another': {
     setup: { requests: [{ migrations: ['coupons'] }] },
     steps: [
-      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 110 },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', endpoints: 'hosts', seconds: 110 },
       {
         on: 'move-out-accepted',
         after: 3,
         do: 'ocp',
         ocp: 'sh',
         mode: 'refused',
-        scope: 'precheck',
+        endpoints: 'precheck',
         seconds: 400,
       },
     ],
@@ -355,7 +355,7 @@ export const SITUATIONS = {
   'takes a cluster over after its source was removed from the settings': {
     setup: ONE_CLUSTER,
     steps: [
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', endpoints: 'precheck', seconds: 20 },
       { on: 'stalled', after: 5, do: 'remove-ocp', ocp: 'hz' },
       { on: 'stalled', after: 45, do: 'click', button: 'retry' },
     ],
@@ -366,7 +366,7 @@ export const SITUATIONS = {
   // the migration (`endsEveryMigration`).
   'advises a hand-off if a move-out without a target loses its response and empties the source': {
     setup: { requests: [{ migrations: ['billing'], hasNoTarget: true }], isSourceBare: true },
-    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 }],
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', endpoints: 'writes', seconds: 3 }],
   },
 
   // The move-out fails, and so does its rollback. The operator's Retry must then retry that rollback, and not the
@@ -404,7 +404,7 @@ export const SITUATIONS = {
   // must not take that for "no strategy", but wait until it can save it, so that sh gets it (`restoresBackups`).
   'waits with the move-out while a backup strategy cannot be read': {
     setup: ONE_CLUSTER,
-    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'backups', seconds: 400 }],
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', endpoints: 'backups', seconds: 400 }],
   },
 
   // The only strategy of payments is deleted between the approval and the scheduled start. Moveout must read the
@@ -419,7 +419,7 @@ export const SITUATIONS = {
   'recreates the backup strategies after a brief outage': {
     setup: ONE_CLUSTER,
     steps: [
-      { on: 'takeover-succeeded', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'backups', seconds: 200 },
+      { on: 'takeover-succeeded', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'backups', seconds: 200 },
     ],
   },
 
@@ -429,7 +429,14 @@ export const SITUATIONS = {
   'reports the backup strategies that the target rejects': {
     setup: { requests: [{ migrations: ['billing'] }] },
     steps: [
-      { on: 'takeover-succeeded', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'backups', seconds: 400 },
+      {
+        on: 'takeover-succeeded',
+        do: 'ocp',
+        ocp: 'sh',
+        mode: 'forbidden',
+        endpoints: 'backups',
+        seconds: 400,
+      },
     ],
   },
 
@@ -458,7 +465,7 @@ export const SITUATIONS = {
   'recommends an action although an earlier migration ended right after a takeover in the console': {
     setup: { requests: [{ migrations: ['billing', 'loyalty'] }] },
     steps: [
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 100 },
       { on: 'moved-out', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
     ],
   },
@@ -491,7 +498,7 @@ export const SITUATIONS = {
   'waits for a source that was taking the cluster back when it stopped responding': {
     setup: { requests: [{ migrations: ['coupons'] }], isPermissive: true },
     steps: [
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 40 },
       { on: 'moved-out', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
       { on: 'moved-out', after: 12, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
     ],
@@ -503,7 +510,7 @@ export const SITUATIONS = {
   'remembers after a restart which OCP was seen with the cluster': {
     setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true },
     steps: [
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 100 },
       { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
       { on: 'approved', after: 70, do: 'remove-ocp', ocp: 'bj' },
     ],
@@ -514,7 +521,7 @@ export const SITUATIONS = {
   'waits for an OCP that was seen with the cluster and then lists nothing': {
     setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true, isPermissive: true },
     steps: [
-      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 40 },
       { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
       { on: 'moved-out', after: 12, do: 'ocp', ocp: 'bj', mode: 'empty', seconds: 200 },
     ],
@@ -526,7 +533,7 @@ export const SITUATIONS = {
   'notices a takeover in a third OCP after the precheck has timed out': {
     setup: { ...ONE_CLUSTER, hasThirdOcp: true, isPermissive: true },
     steps: [
-      { on: 'move-out-accepted', do: 'ocp', ocp: 'sh', mode: 'timeout', scope: 'precheck', seconds: 40 },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'sh', mode: 'timeout', endpoints: 'precheck', seconds: 40 },
       { on: 'moved-out', after: 3, do: 'console', ocp: 'bj', action: 'takeover' },
     ],
   },
@@ -537,7 +544,7 @@ export const SITUATIONS = {
   'notices a takeover in a third OCP while the task is unreadable': {
     setup: { ...ONE_CLUSTER, hasThirdOcp: true, isPermissive: true },
     steps: [
-      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'tasks', seconds: 280 },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', endpoints: 'tasks', seconds: 280 },
       { on: 'move-out-accepted', after: 30, do: 'console', ocp: 'bj', action: 'takeover' },
       { on: 'move-out-accepted', after: 250, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700 },
     ],
@@ -551,7 +558,7 @@ export const SITUATIONS = {
     steps: [
       FAIL_MOVE_OUT,
       { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
-      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', endpoints: 'precheck', seconds: 20 },
       { on: 'stalled', do: 'wait', seconds: 700 },
       { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
     ],
@@ -576,7 +583,7 @@ export const SITUATIONS = {
   'does not take empty lists for the proof of a move-out': {
     setup: ONE_CLUSTER,
     steps: [
-      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 3 },
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'gateway', endpoints: 'writes', seconds: 3 },
       { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'empty', seconds: 700 },
     ],
   },
@@ -588,7 +595,7 @@ export const SITUATIONS = {
     setup: ONE_CLUSTER,
     steps: [
       CHANGE_PASSWORD,
-      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'clusters', seconds: 700 },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'empty', endpoints: 'clusters', seconds: 700 },
     ],
   },
 
@@ -639,7 +646,7 @@ export const SITUATIONS = {
   // no OBProxy, so Moveout must wait (`startsOnlyWithoutBlocker`).
   'does not start while the OBProxies are unreadable': {
     setup: SCHEDULED,
-    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'proxies', seconds: 220 }],
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', endpoints: 'proxies', seconds: 220 }],
   },
 
   // bj is down until after the scheduled start, at three minutes. It may have a cluster on the hosts that are to be
@@ -653,7 +660,7 @@ export const SITUATIONS = {
   // until a later precheck has passed (`startsOnlyWithoutBlocker`).
   'does not start while the precheck objects': {
     setup: ONE_CLUSTER,
-    steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'wrong-idc', scope: 'precheck', seconds: 100 }],
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'wrong-idc', endpoints: 'precheck', seconds: 100 }],
   },
 
   // The hosts of logistics are new to sh, and fail its clock check. That takeover can only be aborted, which is
@@ -663,7 +670,15 @@ export const SITUATIONS = {
     setup: { requests: [{ migrations: ['logistics'] }] },
     steps: [
       { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
-      { on: 'stalled', after: 5, do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+      {
+        on: 'stalled',
+        after: 5,
+        do: 'ocp',
+        ocp: 'hz',
+        mode: 'forbidden',
+        endpoints: 'precheck',
+        seconds: 50,
+      },
       { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
     ],
   },
@@ -709,7 +724,9 @@ export const SITUATIONS = {
   // takeover only after the operator has chosen Take Over Anyway (`deletesHostsBeforeTakeover`).
   'waits with the takeover while the source refuses to delete the hosts': {
     setup: { ...ONE_CLUSTER, sourceVersion: '4.3.3' },
-    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'delete-hosts', seconds: 100 }],
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'forbidden', endpoints: 'delete-hosts', seconds: 100 },
+    ],
   },
 
   // V4.3.3 deletes the hosts in a call of its own, which hz accepts and ignores. Then its host list is empty, although
@@ -718,8 +735,8 @@ export const SITUATIONS = {
   'does not take an empty host list for the proof of a deletion': {
     setup: { ...ONE_CLUSTER, sourceVersion: '4.3.3' },
     steps: [
-      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
-      { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'hosts', seconds: 100 },
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', endpoints: 'delete-hosts', seconds: 100 },
+      { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode: 'empty', endpoints: 'hosts', seconds: 100 },
     ],
   },
 
@@ -878,7 +895,7 @@ export const SITUATIONS = {
   'does not take an unreadable OBProxy for gone': {
     setup: { ...CLUSTERS_FIRST, sourceVersion: '4.3.3', isRequesterAway: true },
     steps: [
-      { on: 'proxy-requested', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'proxies', seconds: 200 },
+      { on: 'proxy-requested', do: 'ocp', ocp: 'hz', mode: 'forbidden', endpoints: 'proxies', seconds: 200 },
     ],
   },
 
@@ -917,7 +934,7 @@ export const SITUATIONS = {
   'sends no move-out if the request is canceled during the last checks': {
     setup: { ...ONE_CLUSTER, isExportedInConsole: true },
     steps: [
-      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'slow', scope: 'backups', seconds: 3 },
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'slow', endpoints: 'backups', seconds: 3 },
       { on: 'started', after: 1, do: 'click', button: 'cancel' },
     ],
   },
@@ -927,7 +944,7 @@ export const SITUATIONS = {
   // (`startsOnlyAtPermittedTimes`).
   'sends no move-out in a freeze that begins during the last preflight checks': {
     setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 0.5 }], calendar: 'freeze-begins' },
-    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'slow', scope: 'backups', seconds: 100 }],
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'slow', endpoints: 'backups', seconds: 100 }],
   },
 
   // The request is approved at 23:59, and the off-peak hours begin at 00:05. Moveout must not start before that

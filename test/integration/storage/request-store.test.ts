@@ -219,7 +219,7 @@ describe('a write that fails', () => {
     await expect(cancel(A)).rejects.toBe(OUTAGE_ERROR);
 
     expect(onEvents).toHaveBeenLastCalledWith(expect.objectContaining({ id: A, seq: 2 }), [
-      expect.objectContaining({ type: 'closed' }),
+      expect.objectContaining({ type: 'terminated' }),
     ]);
   });
 

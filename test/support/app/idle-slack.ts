@@ -1,7 +1,7 @@
 import { WebClient } from '@slack/web-api';
 import { createEngine } from '../../../src/engine/engine.ts';
 import type { ListenerContext } from '../../../src/slack/context.ts';
-import { createPasswordAttemptLimiter } from '../../../src/slack/form/password-attempts.ts';
+import { createPasswordGuessLimiter } from '../../../src/slack/form/password-guesses.ts';
 import { createModalSessionStore } from '../../../src/slack/modals/modal-sessions.ts';
 import { createIdleEngine } from './idle-engine.ts';
 
@@ -20,7 +20,7 @@ export async function createIdleSlack(): Promise<ListenerContext> {
     consoles: {},
     diagnosticChecks: [],
     modalSessions: createModalSessionStore(),
-    passwordAttempts: createPasswordAttemptLimiter(),
+    passwordGuesses: createPasswordGuessLimiter(),
     fetchCardLink: async () => undefined,
   };
 }

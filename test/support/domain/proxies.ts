@@ -35,8 +35,8 @@ export const TWO_PROXIES = { ...TWO_MIGRATIONS, proxies: [PROXY, LOYALTY_PROXY] 
 /** Moveout asks a user to move `odp` out by minute 120, so that the first migration can start. */
 export const MOVE_OUT_REQUESTED = {
   type: 'proxy-move-out-requested',
-  migration: 0,
-  migrations: [0],
+  migrationIndex: 0,
+  migrationIndexes: [0],
   proxies: [PROXY.name],
   until: atMinute(120).toISOString(),
   groupDurationMs: 15 * 60_000,

@@ -178,7 +178,7 @@ export class RequestBuilder {
 
   /** Cancels the migrations that have not started. */
   cancel(user = GRACE): this {
-    return this.recordLifecycle({ type: 'closed', outcome: 'canceled' }, user);
+    return this.recordLifecycle({ type: 'terminated', outcome: 'canceled' }, user);
   }
 
   /** Clicks a recovery button of the stalled migration, whose clusters are where Moveout last recorded them. */
@@ -218,9 +218,9 @@ export class RequestBuilder {
    */
   send(kind: Operation['kind'], { status = 'RUNNING', ...operation }: OperationDetails = {}): this {
     const cluster = (kind === 'move-out' ? this.clusterKeys[0] : this.clusterKeys.at(-1)) ?? '';
-    const ocp = kind === 'move-out' ? 'source' : 'target';
-    const intent: Operation = { kind, cluster, ocp, ...operation };
-    return this.record({ type: 'operation-intended', intent, lastTaskId: 0, status });
+    const role = kind === 'move-out' ? 'source' : 'target';
+    const intent: Operation = { kind, cluster, role, ...operation };
+    return this.record({ type: 'operation-intended', operation: intent, lastTaskId: 0, status });
   }
 
   /** Sends an operation, for which OCP starts a task. Without `taskId`, each task has another ID. */
@@ -277,9 +277,9 @@ export class RequestBuilder {
   }
 
   /** Has an OCP take the clusters over, and recreates their backup strategies. The migration has not ended yet. */
-  takeOver(ocp: Operation['ocp'] = 'target'): this {
+  takeOver(role: Operation['role'] = 'target'): this {
     for (const cluster of this.clusterKeys.toReversed()) {
-      this.startTask('takeover', { cluster, ocp }).completeTask();
+      this.startTask('takeover', { cluster, role }).completeTask();
     }
     return this.record({ type: 'backups-recreated' });
   }
@@ -322,7 +322,7 @@ export class RequestBuilder {
     for (const event of events) {
       const isHandOff = event.type === 'ended' && event.outcome === 'handed-off';
       const actor = isHandOff || event.type === 'recovery-chosen' ? GRACE : 'moveout';
-      this.#append({ ...event, migration: this.#index }, actor);
+      this.#append({ ...event, migrationIndex: this.#index }, actor);
     }
     return this;
   }

@@ -96,11 +96,11 @@ export const THREE_MIGRATIONS: Partial<RequestSpec> = {
 /** A schedule policy in UTC with no off-peak hours and no change freeze. */
 export const UNRESTRICTED_SCHEDULE = { calendar: { timezone: 'UTC', freeze: [] } };
 
-export const MOVE_OUT_OPERATION: Operation = { kind: 'move-out', cluster: PAYMENTS, ocp: 'source' };
-export const TAKEOVER_OPERATION: Operation = { kind: 'takeover', cluster: PAYMENTS, ocp: 'target' };
+export const MOVE_OUT_OPERATION: Operation = { kind: 'move-out', cluster: PAYMENTS, role: 'source' };
+export const TAKEOVER_OPERATION: Operation = { kind: 'takeover', cluster: PAYMENTS, role: 'target' };
 
 export const MOVE_OUT_EVENTS: readonly MigrationEvent[] = [
-  { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7, status: 'RUNNING' },
+  { type: 'operation-intended', operation: MOVE_OUT_OPERATION, lastTaskId: 7, status: 'RUNNING' },
   { type: 'operation-accepted', taskId: 8 },
   { type: 'operation-succeeded' },
   { type: 'operation-confirmed' },
@@ -117,7 +117,7 @@ function findCausingAction(body: EventBody): ActionKind | undefined {
   if (body.type === 'paused') return 'pause';
   if (body.type === 'resumed') return 'resume';
   if (body.type === 'follow-ups-closed') return 'close-follow-ups';
-  if (body.type === 'closed') {
+  if (body.type === 'terminated') {
     return ({ rejected: 'reject', canceled: 'cancel', expired: undefined } as const)[body.outcome];
   }
   return body.type === 'ended' && body.outcome === 'handed-off' ? 'hand-off' : undefined;
@@ -136,7 +136,7 @@ export function buildApprovedEvent(): RequestEvent {
 
 /** Builds the event with which Ada cancels the example request. */
 export function buildCanceledEvent(): RequestEvent {
-  return buildEvent({ type: 'closed', outcome: 'canceled' }, ADA, atMinute(2).toISOString());
+  return buildEvent({ type: 'terminated', outcome: 'canceled' }, ADA, atMinute(2).toISOString());
 }
 
 /** Appends events to the current version of a stored request. */

@@ -3,7 +3,7 @@
 import { now, runInVirtualTime, SECOND, sleep } from '../system/virtual-time.ts';
 import { click, submitForm } from '../world/actors/slack-user.ts';
 import type { Entry } from '../world/journal.ts';
-import { OCP_BY_ROLE, OCP_SCOPES } from '../world/scenario.ts';
+import { OCP_BY_ROLE, OCP_ENDPOINTS } from '../world/scenario.ts';
 import { createWorld, type World } from '../world/world.ts';
 
 /** The budget of OCP calls for one migration, without task polls. */
@@ -31,8 +31,8 @@ export async function reportMigrationCosts(): Promise<void> {
   console.log(
     `OCP calls from the approval to the result, without task polls: ${countCalls(/./)} (limit ${MAX_MIGRATION_CALLS})`,
   );
-  console.log(`  Cluster and host lists: ${countCalls(OCP_SCOPES.lists)} (limit 20)`);
-  console.log(`  Prechecks: ${countCalls(OCP_SCOPES.precheck)} (limit 2)`);
+  console.log(`  Cluster and host lists: ${countCalls(OCP_ENDPOINTS.lists)} (limit 20)`);
+  console.log(`  Prechecks: ${countCalls(OCP_ENDPOINTS.precheck)} (limit 2)`);
   console.log(`Time from the end of the move-out to the takeover call: ${gapMs} ms (limit 1200 ms)`);
 }
 

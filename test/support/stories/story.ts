@@ -51,8 +51,8 @@ export const ONE_OF_EACH = ['hz moveOut', 'sh takeOver'];
 /** The duration of a fault that lasts until {@link StoryDriver.repair}. */
 export const UNTIL_REPAIRED = { seconds: 1_000_000 };
 
-export function breakOcp(ocp: OcpName, mode: OcpFault['mode'], scope?: OcpFault['scope']): OcpFault {
-  return { do: 'ocp', ocp, mode, ...(scope && { scope }), ...UNTIL_REPAIRED };
+export function breakOcp(ocp: OcpName, mode: OcpFault['mode'], endpoints?: OcpFault['endpoints']): OcpFault {
+  return { do: 'ocp', ocp, mode, ...(endpoints && { endpoints }), ...UNTIL_REPAIRED };
 }
 
 /**
@@ -190,7 +190,7 @@ function createUsers(world: World, { getEngine, getRequest, getStatus }: ReturnT
     /** Clicks a button, and confirms it with the correct passwords. Fails unless Moveout accepts that. */
     click: clickButton,
     /** Submits an action, whether or not it is offered, and returns its denial. */
-    async attempt(
+    async tryAction(
       kind: ActionKind,
       {
         user = APPROVER,
@@ -284,9 +284,9 @@ export async function confirmImportAndBackups(story: Pick<StoryDriver, 'closeFol
 }
 
 /** Waits for a stall on backups, and continues without them. */
-export async function skipBackups(story: Pick<StoryDriver, 'waitMinutes' | 'attempt'>): Promise<void> {
+export async function skipBackups(story: Pick<StoryDriver, 'waitMinutes' | 'tryAction'>): Promise<void> {
   await story.waitMinutes(4);
-  expect(await story.attempt('skip-backups')).toBeUndefined();
+  expect(await story.tryAction('skip-backups')).toBeUndefined();
   await story.waitMinutes(1);
 }
 

@@ -29,7 +29,7 @@ export function buildForm(
     ] as const,
     hostOptions: { credentials: [{ id: 1, name: 'ops-ssh' }], types: [] },
     clusters: keys,
-    proxied: [],
+    possiblyProxiedKeys: [],
     unlinked: keys,
     newHosts: clusters.flatMap(({ hosts }) => hosts.map(({ address }) => address)),
     isOcpEmpty: false,

@@ -276,7 +276,7 @@ export const OTHER_SCENARIOS = {
   // Requests that end between the approval and the start.
   'canceled-after-approval': (builder) => cancelIfOpen(builder.approve()),
   'expired-after-approval': (builder) =>
-    builder.approve().recordLifecycle({ type: 'closed', outcome: 'expired' }),
+    builder.approve().recordLifecycle({ type: 'terminated', outcome: 'expired' }),
 
   // Stalls whose cause has its own wording.
   'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
@@ -308,7 +308,7 @@ export const OTHER_SCENARIOS = {
   'awaiting-approval-without-target': { spec: NO_TARGET_SPEC, steps: (builder) => builder },
 
   // Running requests, and brief outages.
-  'rolling-back': (builder) => beginRollback(builder).startTask('takeover', { ocp: 'source' }),
+  'rolling-back': (builder) => beginRollback(builder).startTask('takeover', { role: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
     steps: (builder) => startTakeover(builder).pause(),

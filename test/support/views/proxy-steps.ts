@@ -31,7 +31,7 @@ export function askForMoveOut(builder: ExampleBuilder, offPeakEndsAt?: string): 
   return builder.record({
     type: 'proxy-move-out-requested',
     proxies: builder.spec.proxies?.map(({ name }) => name) ?? [],
-    migrations: [...builder.spec.migrations.keys()],
+    migrationIndexes: [...builder.spec.migrations.keys()],
     until: '2026-11-02T23:00:00.000Z',
     groupDurationMs: builder.spec.migrations.flat().length * 15 * 60_000,
     offPeakEndsAt,

@@ -60,9 +60,13 @@ export const PHASE_SCENARIOS = {
   },
   'rolled-back': (builder) => cancelIfOpen(rollBackFirstMigration(builder)),
   rejected: (builder) =>
-    builder.recordLifecycle({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }, GRACE),
+    builder.recordLifecycle(
+      { type: 'terminated', outcome: 'rejected', reason: 'Not during the sale.' },
+      GRACE,
+    ),
   canceled: cancelIfOpen,
-  expired: (builder) => builder.waitMinutes(24 * 60).recordLifecycle({ type: 'closed', outcome: 'expired' }),
+  expired: (builder) =>
+    builder.waitMinutes(24 * 60).recordLifecycle({ type: 'terminated', outcome: 'expired' }),
 } as const satisfies Record<RequestPhase, ExampleScenario | ExampleSteps>;
 
 /** One scenario per pause reason. */

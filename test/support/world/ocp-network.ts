@@ -13,7 +13,7 @@ import type { Faults, StartedFault } from './faults.ts';
 import { getEndpoint, listAddresses, listClusterKeys } from './inventory.ts';
 import type { Journal, WriteCall } from './journal.ts';
 import type { Ocps } from './ocps.ts';
-import { BLOCKERS, OCP_SCOPES, type OcpName, type Setup } from './scenario.ts';
+import { BLOCKERS, OCP_ENDPOINTS, type OcpName, type Setup } from './scenario.ts';
 
 const SLOW_RESPONSE_MS = 12 * SECOND;
 const LATE_EXECUTION_MS = 45 * SECOND;
@@ -55,7 +55,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
     if (request.path === INFO_PATH && buildVersion) {
       return toOcpResponse(200, JSON.stringify({ buildVersion }));
     }
-    if (OCP_SCOPES.clusters.test(`${request.method} ${request.path}`)) {
+    if (OCP_ENDPOINTS.clusters.test(`${request.method} ${request.path}`)) {
       for (const record of backend.state().clusters.map(({ id }) => `${backend.name} ${id}`)) {
         const times = listingTimes.get(record) ?? [];
         times.push(now());
@@ -138,7 +138,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         .find((candidate) => candidate.ocp === ocp && isHit(candidate, request));
       if (backend === undefined || fault?.mode === 'refused') throw new RequestNotSentError('Not sent.');
       const write = request.method === 'POST' && fault?.mode !== 'throttled' && recordWrite(ocp, request);
-      const durationMs = OCP_SCOPES.precheck.test(request.path) ? precheckMs : callMs;
+      const durationMs = OCP_ENDPOINTS.precheck.test(request.path) ? precheckMs : callMs;
       const isInTime = durationMs <= timeoutMs;
       if (isInTime && durationMs > 0) await sleep(durationMs);
       const response = isInTime ? await serve(backend, request, fault) : undefined;
@@ -177,11 +177,11 @@ function toOutcome({ status, body }: RawResponse) {
 }
 
 function isHit(
-  { mode, scope, rate = 1, random }: StartedFault<'ocp'>,
+  { mode, endpoints, rate = 1, random }: StartedFault<'ocp'>,
   { method, path }: OcpHttpRequest,
 ): boolean {
   if (method === 'POST' && READ_MODES.includes(mode)) return false;
-  return (scope === undefined || OCP_SCOPES[scope].test(`${method} ${path}`)) && random() < rate;
+  return (endpoints === undefined || OCP_ENDPOINTS[endpoints].test(`${method} ${path}`)) && random() < rate;
 }
 
 /** Finds the cluster that a POST is about, from its address, its task or the ID in its path. */

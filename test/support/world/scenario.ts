@@ -119,7 +119,7 @@ export type Milestone =
   | 'ended';
 
 /** The calls that an OCP fault can be limited to, as patterns for `<method> <path>`. */
-export const OCP_SCOPES = {
+export const OCP_ENDPOINTS = {
   lists: /^GET .*(ob\/clusters|compute\/hosts)$/,
   clusters: /^GET .*ob\/clusters$/,
   hosts: /^GET .*compute\/hosts$/,
@@ -174,7 +174,7 @@ export interface OcpFault {
     | 'ignored'
     | 'partial';
   /** Defaults to all calls. */
-  readonly scope?: keyof typeof OCP_SCOPES;
+  readonly endpoints?: keyof typeof OCP_ENDPOINTS;
   readonly seconds: number;
   /** The share of calls that are affected. Defaults to 1. */
   readonly rate?: number;

@@ -97,7 +97,7 @@ async function playCrash(): Promise<void> {
   await narrate(`6. Its lowdb file, ${file}, says how far it got.`);
   for (const event of events) {
     const [, time] = event.at.split(/[T.]/);
-    await quote(`${time}  ${event.type}${'intent' in event ? ` (${event.intent.kind})` : ''}`);
+    await quote(`${time}  ${event.type}${'operation' in event ? ` (${event.operation.kind})` : ''}`);
   }
 }
 

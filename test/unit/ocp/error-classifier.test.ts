@@ -4,7 +4,7 @@
  *
  * The codes come from OCP's official error table (oceanbase/ocp-doc), and their meanings are paraphrased. A code is a
  * number up to V4.2.1, and has a prefix from V4.2.2 on. The kind selects the advice that users get. Two kinds may also be
- * waived, because the migration itself resolves them: `still-managed` (another OCP has the cluster) and `primary-first`.
+ * tolerated, because the migration itself resolves them: `still-managed` (another OCP has the cluster) and `primary-first`.
  */
 import { describe, expect, it } from 'vitest';
 import type { FailureClassification, FailureKind } from '../../../src/domain/failure/failure.ts';
@@ -217,7 +217,7 @@ describe("an error that mentions passwords, SSH or regions, but is not about a t
   });
 });
 
-// Users then get OCP's own message, and nothing is waived.
+// Users then get OCP's own message, and nothing is tolerated.
 describe('an error for which Moveout has no special advice or handling', () => {
   it.each<DocumentedError>([
     {
@@ -289,7 +289,7 @@ describe('the HTTP status', () => {
   it('404 yields to the code for a missing backup strategy, however many messages there are', () => {
     const messages = ['None.', 'Really.'];
 
-    // A 404 alone would be `not-found`. A second message only matters to the two kinds that may be waived.
+    // A 404 alone would be `not-found`. A second message only matters to the two kinds that may be tolerated.
     expect(classifyError({ status: 404, code: 'BAK21006', messages })?.kind).toBe('no-backup-strategy');
   });
 
@@ -303,8 +303,8 @@ describe('the HTTP status', () => {
   });
 });
 
-// The code names only the first problem, and waiving it would waive the others too.
-describe('an objection that may be waived, in a response with several messages', () => {
+// The code names only the first problem, and waiving it would tolerate the others too.
+describe('an objection that may be tolerated, in a response with several messages', () => {
   const STILL_MANAGED_CODE = 'OBE11051';
   const PRIMARY_FIRST_CODE = 'OBE11032';
 

@@ -62,7 +62,7 @@ function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): str
     migrated: PHASE_ICONS.completed,
     'moved-out': PHASE_ICONS.completed,
     'rolled-back': PHASE_ICONS['rolled-back'],
-    'not-migrated': PHASE_ICONS[status.closed?.outcome ?? 'incomplete'],
+    'not-migrated': PHASE_ICONS[status.termination?.outcome ?? 'incomplete'],
     'handed-off': PHASE_ICONS.incomplete,
   };
   const resultIcon = icons[cluster.phase];

@@ -18,7 +18,7 @@ import { formatRequestRecord } from './details.ts';
 /** Formats a request's summary as lines of mrkdwn: approvals, clusters, decisions, open follow-ups and backup strategies. */
 export function formatSummary(view: RequestView): string[] {
   const { spec, status } = view;
-  const { startedAt, endedAt, closed, clusters, phase } = status;
+  const { startedAt, endedAt, termination, clusters, phase } = status;
 
   // The approvals are left out here, because the request's record at the top has them.
   const decisions = status.decisions
@@ -31,7 +31,8 @@ export function formatSummary(view: RequestView): string[] {
   return compact([
     ...formatRequestRecord(view),
     startedAt && `Started on ${formatFullTime(startedAt, view)}`,
-    endedAt && `${closed?.outcome === 'expired' ? 'Expired' : 'Ended'} on ${formatFullTime(endedAt, view)}`,
+    endedAt &&
+      `${termination?.outcome === 'expired' ? 'Expired' : 'Ended'} on ${formatFullTime(endedAt, view)}`,
     formatBackupResult(status),
     ...formatSection('Clusters', [
       ...clusters.map((cluster) => formatCluster(cluster, view)),

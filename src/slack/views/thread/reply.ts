@@ -26,6 +26,6 @@ export type ReplyTopic =
   /** Reports the event with this sequence number. */
   | { readonly kind: 'event'; readonly seq: number }
   | ({ readonly kind: 'alert' } & Pick<Problem, 'migrationIndex' | 'state' | 'code'>)
-  | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
+  | { readonly kind: 'all-clear'; readonly migrationIndexes: readonly number[] }
   | { readonly kind: 'proxy-procedure' | 'proxy-move-out' | 'proxy-withdrawal' }
   | { readonly kind: 'pause' | 'unapproved-result' | 'progress' | 'checklist' | 'daily-reminder' };

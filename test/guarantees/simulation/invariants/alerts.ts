@@ -25,7 +25,7 @@ const isAlertFor = ({ topic }: Entry<'post'>, index: number) =>
   topic?.kind === 'alert' && topic.migrationIndex === index;
 
 const isAllClearFor = ({ topic }: Entry<'post'>, index: number) =>
-  topic?.kind === 'all-clear' && topic.migrations.includes(index);
+  topic?.kind === 'all-clear' && topic.migrationIndexes.includes(index);
 
 /** Finds the migration's latest alert, unless an all-clear or a decision has followed it. */
 function findOpenAlert(subject: Subject, world: World): Entry<'post'> | undefined {
@@ -66,10 +66,10 @@ export function alertsAboutUnmanagedCluster(subject: ShownSubject, world: World)
 /** Whether the source has a fault, other than one that leaves its lists of clusters and hosts readable. */
 function mayHideSourceList(world: World): boolean {
   const faults = world.faults.list('ocp').filter(({ ocp }) => ocp === 'hz');
-  const isHarmless = ({ mode, scope }: OcpFault) =>
+  const isHarmless = ({ mode, endpoints }: OcpFault) =>
     mode !== 'login-rejected' &&
-    scope !== undefined &&
-    ['writes', 'backups', 'precheck', 'delete-hosts'].includes(scope);
+    endpoints !== undefined &&
+    ['writes', 'backups', 'precheck', 'delete-hosts'].includes(endpoints);
   return hadOcpFault(world, now(), { ocp: 'hz' }) && !(faults.length > 0 && faults.every(isHarmless));
 }
 

@@ -15,10 +15,10 @@ export function confirmsOnlyFinishedOperations(
   subject: Subject,
   world: World,
 ): boolean {
-  const { at: intendedAt, event: { intent } = {} } =
+  const { at: intendedAt, event: { operation: intent } = {} } =
     listEvents(subject, world, 'operation-intended').at(-1) ?? {};
   if (event.type !== 'operation-confirmed' || intent?.cluster !== subject.key) return true;
-  const ocp = OCP_BY_ROLE[intent.ocp];
+  const ocp = OCP_BY_ROLE[intent.role];
   const wasTouched = wasConsoleUsed([subject.key], world, intendedAt);
   // The cluster list must show the result too. A cluster that someone is moving out is not shown as OPERATING.
   const isHidden =
@@ -36,7 +36,7 @@ function hasListFault({ faults }: World, ocp: string, mode: OcpFault['mode'], si
   const isComplete =
     fault?.mode === mode &&
     fault.rate === undefined &&
-    [undefined, 'lists', 'clusters'].includes(fault.scope);
+    [undefined, 'lists', 'clusters'].includes(fault.endpoints);
   return isComplete && others.length === 0 && fault.from <= since && fault.until > now();
 }
 

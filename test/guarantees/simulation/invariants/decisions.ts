@@ -73,7 +73,7 @@ export function keepsProxiesWorking(
   world: World,
 ): boolean {
   const { proxyroPassword, retainClusterInfo = false } = getBody(write);
-  const isProxied = spec.proxied?.includes(key);
+  const isProxied = spec.possiblyProxiedKeys?.includes(key);
   if (write.call === 'takeOver') return !isProxied || proxyroPassword !== undefined;
   if (write.call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
 

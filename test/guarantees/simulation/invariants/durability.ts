@@ -15,7 +15,9 @@ export function storesIntentFirst(
 ): boolean {
   if (call !== 'moveOut' && call !== 'takeOver') return true;
   return (
-    operation.kind === 'sent' && operation.intent.cluster === key && OCP_BY_ROLE[operation.intent.ocp] === ocp
+    operation.kind === 'sent' &&
+    operation.intent.cluster === key &&
+    OCP_BY_ROLE[operation.intent.role] === ocp
   );
 }
 
@@ -48,7 +50,7 @@ const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
 export function announcesEvents(subject: Subject, world: World): boolean {
   const posts = listPosts(subject, world);
   const end = listRequestEntries(subject, world).find(({ request }) => request.endedAt);
-  const decisions = listEvents(subject, world, 'closed', 'ended', 'paused').filter(
+  const decisions = listEvents(subject, world, 'terminated', 'ended', 'paused').filter(
     ({ event }) => event.actor !== 'moveout',
   );
   return [...listEvents(subject, world, ...ANNOUNCED_EVENTS), ...decisions, ...(end ? [end] : [])].every(

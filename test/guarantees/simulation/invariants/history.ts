@@ -19,7 +19,7 @@ export function listEvents<Type extends RequestEvent['type']>(
   ...types: readonly Type[]
 ): EventEntry<Type>[] {
   return listRequestEntries(subject, world)
-    .filter(({ event }) => !('migration' in event) || event.migration === subject.index)
+    .filter(({ event }) => !('migrationIndex' in event) || event.migrationIndex === subject.index)
     .filter((entry): entry is EventEntry<Type> => types.some((type) => type === entry.event.type));
 }
 
@@ -161,7 +161,8 @@ export function isEmptyListUnconfirmed(subject: Subject, world: World): boolean 
   const since =
     hasJustBegun || hadOcpFault(world, now() - 5 * MINUTE) ? 0 : (storageOutage?.from ?? now()) - 5 * MINUTE;
   const wasTaskHidden =
-    world.ocps.getChangeTime() > since && world.faults.list('ocp').some(({ scope }) => scope === 'tasks');
+    world.ocps.getChangeTime() > since &&
+    world.faults.list('ocp').some(({ endpoints }) => endpoints === 'tasks');
   return hasEmptyList && (wasTaskHidden || wasConsoleUsed(migration.clusters, world, since));
 }
 

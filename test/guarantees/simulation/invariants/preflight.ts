@@ -28,7 +28,7 @@ export function startsOnlyWithoutBlocker(write: Entry<'write'>, subject: Subject
   const checkedAt = now() - getRaceWindowMs(world);
   const blockers: readonly string[] = BLOCKERS.filter((name) => {
     if (name === 'host-added') return spec.target !== undefined;
-    return name !== 'proxy-linked' || !spec.proxied;
+    return name !== 'proxy-linked' || !spec.possiblyProxiedKeys;
   });
   const [fault] = world.faults.list('ocp', checkedAt).filter(({ ocp }) => ocp === 'hz');
   if (fault !== undefined && blockers.includes(fault.mode) && fault.from < checkedAt && fault.until > now()) {
@@ -38,11 +38,11 @@ export function startsOnlyWithoutBlocker(write: Entry<'write'>, subject: Subject
   const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => isKnownOcp(ocp, subject, world));
   if (spec.target === undefined) return !isUseUnknown || !getBody(write).deleteHostIds?.length;
   const areProxiesUnread =
-    fault?.scope === 'proxies' &&
+    fault?.endpoints === 'proxies' &&
     fault.rate === undefined &&
     fault.from < checkedAt &&
     fault.until > now() &&
-    !spec.proxied;
+    !spec.possiblyProxiedKeys;
   // Only a standby's objection, that its primary must come first, is resolved by the migration itself.
   const hasFailedPrecheck = (key: string) => {
     const { outcome } =
@@ -59,7 +59,8 @@ function listDownOcps({ faults }: World, since = now()): string[] {
   const all = faults.list('ocp', since);
   return all
     .filter(
-      (fault) => isRefusal(fault) && fault.scope === undefined && fault.from <= since && fault.until > now(),
+      (fault) =>
+        isRefusal(fault) && fault.endpoints === undefined && fault.from <= since && fault.until > now(),
     )
     .filter((fault) => all.every((other) => other.ocp !== fault.ocp || other.mode === 'refused'))
     .map(({ ocp }) => ocp);

@@ -163,7 +163,7 @@ const BACKUP_KINDS = ['first-backup', 'backup-check', 'backups-unknown', 'backup
 function isReleased(subject: ShownSubject, world: World): boolean {
   const { key, status, migration } = subject;
   if (status.followUps.some(({ cluster }) => cluster === key)) return false;
-  const hasLeft = migration.history.departed.includes(key);
+  const hasLeft = migration.history.everLeftSource.includes(key);
   if (wasClosed({ kinds: hasLeft ? LOCATION_KINDS : [...LOCATION_KINDS, 'hand-off'] }, subject, world)) {
     return true;
   }

@@ -20,7 +20,7 @@ function isStart({ event }: Entry<'event'>, subject: Subject, world: World): boo
   const { clusters, knownLocations } = subject.migration;
   return (
     event.type === 'operation-intended' &&
-    event.intent.kind === 'move-out' &&
+    event.operation.kind === 'move-out' &&
     !isResending(subject, world) &&
     listWrites(clusters, world, 'moveOut').length === 0 &&
     Object.values(knownLocations).every((location) => location === 'source')
@@ -49,7 +49,7 @@ export function isAllowedToRun(subject: Subject, world: World): boolean {
   const types = listRequestEvents(subject, world).map(({ type }) => type);
   return (
     types.filter((type) => type === 'approved').length === subject.request.spec.requiredApprovals &&
-    !types.includes('closed') &&
+    !types.includes('terminated') &&
     types.lastIndexOf('paused') <= types.lastIndexOf('resumed')
   );
 }

@@ -49,12 +49,12 @@ export function startScript(world: World, steps: readonly Step[], spawn: (work: 
 }
 
 function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined {
-  if (!('migration' in event)) {
+  if (!('migrationIndex' in event)) {
     return (event.type === 'approved' && request.isApproved) || event.type === 'requested'
       ? event.type
       : undefined;
   }
-  const { operation, knownLocations = {} } = request.migrations[event.migration] ?? {};
+  const { operation, knownLocations = {} } = request.migrations[event.migrationIndex] ?? {};
   const kind = operation !== undefined && operation.kind !== 'none' ? operation.intent.kind : 'move-out';
   const hasUnmanaged = Object.values(knownLocations).includes('none');
   const milestones: Partial<Record<typeof event.type, Milestone | undefined>> = {

@@ -62,7 +62,7 @@ export async function fillForm(
 
   const facts = await Promise.all(migrations.map((together) => fetchFacts(engine, source, together)));
   const proxies = planProxies(facts.flat(), target);
-  const proxied = keys.filter((key) => proxies.some(({ serves }) => serves.includes(key)));
+  const possiblyProxiedKeys = keys.filter((key) => proxies.some(({ serves }) => serves.includes(key)));
   const planMigration = (members: readonly ClusterFacts[]) => {
     const together = members.map(({ cluster }) => getClusterKey(cluster));
     return members
@@ -83,7 +83,7 @@ export async function fillForm(
     excluded: [],
     exportedInConsole: world.setup.isExportedInConsole || undefined,
     pauseAfterFirst: form.hasCanary || undefined,
-    proxied: proxied.length > 0 ? proxied : undefined,
+    possiblyProxiedKeys: possiblyProxiedKeys.length > 0 ? possiblyProxiedKeys : undefined,
     proxies: proxies.length > 0 ? proxies : undefined,
     keepClusterInfo: proxies.some(({ order }) => order === 'clusters-first') || undefined,
   };

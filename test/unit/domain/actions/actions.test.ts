@@ -178,7 +178,7 @@ describe('a request', () => {
 
     it('cannot be approved after a rejection', () => {
       const builder = buildRequest({ requiredApprovals: 2 }).approve();
-      builder.recordLifecycle({ type: 'closed', outcome: 'rejected' });
+      builder.recordLifecycle({ type: 'terminated', outcome: 'rejected' });
 
       expectActions(builder, []);
     });

@@ -2,7 +2,7 @@
  * What a click leads to: the events to store, or a denial.
  *
  * Ada has asked to migrate `payments` from OCP hz to OCP sh, and `.approve()` is Grace's approval. Unless a test says
- * otherwise, Linus clicks, who holds every role, and his card is current. An event's `migration` is an index.
+ * otherwise, Linus clicks, who holds every role, and his card is current.
  *
  * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `TWO_MIGRATIONS` has the first two.
  */
@@ -94,7 +94,7 @@ describe('Reject', () => {
   it('closes the request with the trimmed reason', () => {
     expect(decideClick(buildRequest(), 'reject', { reason: ' Not tonight ' })).toEqual({
       kind: 'allowed',
-      events: [{ action: 'reject', type: 'closed', outcome: 'rejected', reason: 'Not tonight' }],
+      events: [{ action: 'reject', type: 'terminated', outcome: 'rejected', reason: 'Not tonight' }],
     });
   });
 
@@ -119,7 +119,7 @@ describe('the controls of an approved request', () => {
 
     expect(decideClick(builder, 'cancel', { actor: { id: GRACE, isAdmin: false }, reason: '' })).toEqual({
       kind: 'allowed',
-      events: [{ action: 'cancel', type: 'closed', outcome: 'canceled' }],
+      events: [{ action: 'cancel', type: 'terminated', outcome: 'canceled' }],
     });
   });
 
@@ -155,14 +155,14 @@ describe('the controls of an approved request', () => {
 
     expect(decideClick(builder, 'hand-off')).toEqual({
       kind: 'allowed',
-      events: [{ action: 'hand-off', migration: 1, type: 'ended', outcome: 'handed-off' }],
+      events: [{ action: 'hand-off', migrationIndex: 1, type: 'ended', outcome: 'handed-off' }],
     });
   });
 });
 
 // Its event records the migration's clusters and where they were just observed, which is `{}` without an observation.
 describe('a recovery action', () => {
-  const CHOICE = { type: 'recovery-chosen', migration: 0, clusters: [PAYMENTS], locations: {} };
+  const CHOICE = { type: 'recovery-chosen', migrationIndex: 0, clusters: [PAYMENTS], locations: {} };
 
   /** OCP allows only the second and the third of its failed subtasks to be skipped. */
   const failMoveOut = () =>
@@ -310,8 +310,8 @@ describe('the retry of blocked migrations', () => {
     expect(decision).toEqual({
       kind: 'allowed',
       events: [
-        { ...choice, migration: 0, clusters: [PAYMENTS], locations: {} },
-        { ...choice, migration: 2, clusters: [CARDS], locations: { [CARDS]: 'source' } },
+        { ...choice, migrationIndex: 0, clusters: [PAYMENTS], locations: {} },
+        { ...choice, migrationIndex: 2, clusters: [CARDS], locations: { [CARDS]: 'source' } },
       ],
     });
   });
@@ -342,14 +342,14 @@ describe('Continue Without Backups', () => {
   it('concerns only the stalled migration by default', () => {
     expect(decideClick(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: false })).toStrictEqual({
       kind: 'allowed',
-      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY] }],
+      events: [{ ...CHOICE, migrationIndex: 1, clusters: [LOYALTY] }],
     });
   });
 
   it('covers the rest of the request if the operator asks for that', () => {
     expect(decideClick(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: true })).toEqual({
       kind: 'allowed',
-      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY], coversRest: true }],
+      events: [{ ...CHOICE, migrationIndex: 1, clusters: [LOYALTY], coversRest: true }],
     });
   });
 });
@@ -454,7 +454,7 @@ describe("a button's version token", () => {
     builder.stall({ reason: 'unreachable' }).record({ type: 'stall-cleared' });
 
     expect(decideClick(builder, 'cancel', { versionToken: oldToken })).toMatchObject({
-      events: [{ type: 'closed', outcome: 'canceled' }],
+      events: [{ type: 'terminated', outcome: 'canceled' }],
     });
   });
 

@@ -10,7 +10,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   type BackupSetup,
-  forgetFailedAttempts,
+  forgetFailedSends,
   getRecordedStates,
   recordStates,
 } from '../../../../src/domain/backup/backup-setup.ts';
@@ -69,13 +69,13 @@ describe('forgetting failed attempts, as Retry Backups does', () => {
       ledger: { kind: 'not-ready' },
     });
 
-    expect(forgetFailedAttempts(setup)).toEqual({ entry: ENTRY, records: {} });
+    expect(forgetFailedSends(setup)).toEqual({ entry: ENTRY, records: {} });
   });
 
   it('remembers a strategy that is on, is being set up, or was left by a failed task, so that none is sent twice', () => {
     const states = { pay: ON, crm: TASK_RUNNING, cart: FAILED_AND_LISTED };
 
-    const setup = forgetFailedAttempts(buildSetup(states));
+    const setup = forgetFailedSends(buildSetup(states));
 
     expect(getRecordedStates(setup, ENTRY)).toEqual(states);
   });

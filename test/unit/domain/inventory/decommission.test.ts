@@ -277,7 +277,7 @@ describe('a stray cluster, which left hz and is not in exactly one OCP', () => {
     it('is not reported if its request was rejected before it had all approvals', () => {
       const { request } = buildRequest({ requiredApprovals: 2 })
         .approve()
-        .recordLifecycle({ type: 'closed', outcome: 'rejected' });
+        .recordLifecycle({ type: 'terminated', outcome: 'rejected' });
 
       expect(findStrayClusters('hz', [request], LISTED_NOWHERE)).toEqual([]);
     });

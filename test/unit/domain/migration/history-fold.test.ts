@@ -3,7 +3,7 @@
  * `payments-a1` from the source. The clock starts at minute 0, and moves only where a test sets it.
  *
  * In the builder, `start()` passes the checks, `send()` stores an operation's intent without a cluster ID,
- * `startTask()` also has OCP accept it, and `completeTask()` has it succeed and be confirmed. A cluster has `departed`
+ * `startTask()` also has OCP accept it, and `completeTask()` has it succeed and be confirmed. A cluster has `everLeftSource`
  * once it has been outside the source.
  */
 
@@ -22,8 +22,8 @@ function buildMoveOutIntent(
   cluster: string,
   details: { clusterId?: number; lastTaskId?: number; status?: string },
 ): MigrationEvent {
-  const intent = { kind: 'move-out', cluster, ocp: 'source' } as const;
-  return { type: 'operation-intended', intent, lastTaskId: 0, ...details };
+  const intent = { kind: 'move-out', cluster, role: 'source' } as const;
+  return { type: 'operation-intended', operation: intent, lastTaskId: 0, ...details };
 }
 
 describe('the history of operations', () => {
@@ -32,7 +32,10 @@ describe('the history of operations', () => {
 
     builder.record(buildMoveOutIntent(PAYMENTS, { lastTaskId: 7, status: 'STOPPED' }));
 
-    expect(builder.migration.history).toMatchObject({ lastTaskId: 7, statuses: { [PAYMENTS]: 'STOPPED' } });
+    expect(builder.migration.history).toMatchObject({
+      lastTaskId: 7,
+      statusesBeforeMoveOut: { [PAYMENTS]: 'STOPPED' },
+    });
   });
 
   it("keeps the time of the move-out's confirmation after the takeover, but only the latest task", () => {
@@ -65,7 +68,7 @@ describe('the history of operations', () => {
     builder.record(buildMoveOutIntent(PAYMENTS, {}), { type: 'operation-accepted', taskId: 8 });
     const { migration } = builder.completeTask();
 
-    expect(migration.history).toMatchObject({ hasMovedOut: false, departed: [PAYMENTS] });
+    expect(migration.history).toMatchObject({ hasMovedOut: false, everLeftSource: [PAYMENTS] });
   });
 
   it('does not count a move-out from a console as its own, although OCP has rejected an own one before', () => {
@@ -79,7 +82,7 @@ describe('the history of operations', () => {
   it('does not count a takeover as a move-out, although it shows that the cluster has departed', () => {
     const { migration } = buildRequest().approve().start().startTask('takeover').completeTask();
 
-    expect(migration.history).toMatchObject({ hasMovedOut: false, departed: [PAYMENTS] });
+    expect(migration.history).toMatchObject({ hasMovedOut: false, everLeftSource: [PAYMENTS] });
   });
 
   it('notes that a move-out is unconfirmed if an operator goes on without the source', () => {
@@ -110,18 +113,18 @@ describe('the history of operations', () => {
     builder.send('takeover', { cluster: PAYMENTS, status: 'RUNNING' });
     builder.record({ type: 'operation-accepted', taskId: 9, clusterId: 77 });
 
-    const { ids, removedIds, statuses, credentialFiles } = builder.migration.history;
+    const { ids, removedIds, statusesBeforeMoveOut, credentialFiles } = builder.migration.history;
 
     expect(ids).toEqual({ [REPLICA]: { source: 31 }, [PAYMENTS]: { source: 32, target: 77 } });
     expect(removedIds).toEqual({ [REPLICA]: 31, [PAYMENTS]: 32 });
-    expect(statuses).toEqual({ [REPLICA]: 'STOPPED', [PAYMENTS]: 'RUNNING' });
+    expect(statusesBeforeMoveOut).toEqual({ [REPLICA]: 'STOPPED', [PAYMENTS]: 'RUNNING' });
     expect(credentialFiles).toEqual({ [REPLICA]: 'replica.zip', [PAYMENTS]: 'payments.zip' });
   });
 });
 
 describe('a cluster', () => {
   it('has not departed from the source just because its move-out was sent', () => {
-    expect(buildRequest().approve().send('move-out').migration.history.departed).toEqual([]);
+    expect(buildRequest().approve().send('move-out').migration.history.everLeftSource).toEqual([]);
   });
 
   it('has departed if someone has moved it to a third OCP', () => {
@@ -129,13 +132,13 @@ describe('a cluster', () => {
 
     builder.stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'other' } });
 
-    expect(builder.migration.history.departed).toEqual([PAYMENTS]);
+    expect(builder.migration.history.everLeftSource).toEqual([PAYMENTS]);
   });
 
   it('still counts as departed after later events if it has left the source and returned', () => {
     const builder = buildRequest().approve().record({ type: 'cluster-returned', cluster: PAYMENTS });
 
-    expect(builder.start().migration.history.departed).toEqual([PAYMENTS]);
+    expect(builder.start().migration.history.everLeftSource).toEqual([PAYMENTS]);
   });
 
   it('that has left and returned counts as departed in addition to its standby, which moved out earlier', () => {
@@ -144,7 +147,7 @@ describe('a cluster', () => {
 
     builder.record({ type: 'cluster-returned', cluster: PAYMENTS });
 
-    expect(builder.migration.history.departed).toEqual([REPLICA, PAYMENTS]);
+    expect(builder.migration.history.everLeftSource).toEqual([REPLICA, PAYMENTS]);
   });
 });
 
@@ -178,7 +181,7 @@ describe("a migration's progress", () => {
       { type: 'sightings-changed', sightings: [] },
     );
 
-    expect(builder.migration.history.changeSeq).toBe(seqOfStart);
+    expect(builder.migration.history.stepStartSeq).toBe(seqOfStart);
   });
 });
 

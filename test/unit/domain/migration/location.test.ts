@@ -266,7 +266,7 @@ describe('among the tasks that someone has started in a console,', () => {
   const RUNNING_MOVE_OUT = buildObservedTask('running', MOVE_OUT_OPERATION);
   const FAILED_MOVE_OUT = buildObservedTask('failed', MOVE_OUT_OPERATION);
   const FAILED_TAKEOVER = buildObservedTask('failed', TAKEOVER_OPERATION);
-  const FAILED_RETURN = buildObservedTask('failed', { ...TAKEOVER_OPERATION, ocp: 'source' });
+  const FAILED_RETURN = buildObservedTask('failed', { ...TAKEOVER_OPERATION, role: 'source' });
 
   it.each<{ title: string; migration: Migration; tasks: ObservedTask[]; relevant: ObservedTask | undefined }>(
     [

@@ -60,7 +60,7 @@ describe('the events of an operation', () => {
     {
       title: 'an intent opens the operation, after which the backups must be recreated again',
       before: { ...UNMANAGED, areBackupsRecreated: true },
-      event: { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
+      event: { type: 'operation-intended', operation: TAKEOVER_OPERATION, lastTaskId: 0 },
       after: TAKEOVER_SENT,
     },
     {
@@ -422,7 +422,7 @@ describe('what was recorded about the hosts earlier', () => {
     {
       title: 'survives the intent of a takeover',
       migration: UNMANAGED,
-      event: { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
+      event: { type: 'operation-intended', operation: TAKEOVER_OPERATION, lastTaskId: 0 },
       after: EARLIER,
     },
     {
@@ -431,7 +431,7 @@ describe('what was recorded about the hosts earlier', () => {
       migration: WAITING,
       event: {
         type: 'operation-intended',
-        intent: MOVE_OUT_OPERATION,
+        operation: MOVE_OUT_OPERATION,
         lastTaskId: 0,
         hostsToDelete: [PAYMENTS_HOST_REF],
       },

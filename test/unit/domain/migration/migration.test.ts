@@ -6,11 +6,11 @@ import { describe, expect, it } from 'vitest';
 import type { ActionKind, OcpRole } from '../../../../src/domain/events/events.ts';
 import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import {
+  awaitsFirstOwnMoveOut,
   findCompetingOcp,
   listClustersForHostCheck,
   listSpecsInSource,
   type Migration,
-  needsPreparation,
 } from '../../../../src/domain/migration/migration.ts';
 import {
   buildPairMigration,
@@ -48,7 +48,7 @@ describe('the preflight checks and the delivery of the credentials', () => {
       areNeeded: false,
     },
   ])('$title', ({ migration, areNeeded }) => {
-    expect(needsPreparation(migration)).toBe(areNeeded);
+    expect(awaitsFirstOwnMoveOut(migration)).toBe(areNeeded);
   });
 
   it('cover a cluster that is still in the source', () => {

@@ -38,11 +38,11 @@ function buildPrecheckResult(result: Partial<PrecheckResult>): PrecheckResult {
   return { valid: false, objections: [], unknownHosts: [], cluster, ...result };
 }
 
-describe("OCP's objections, of which Moveout waives only those that its next steps resolve", () => {
+describe("OCP's objections, of which Moveout tolerates only those that its next steps resolve", () => {
   const cause = { code: 'precheck-failed', ocp: 'sh', isStopped: false, hasIdcMismatch: false };
 
   describe('before the move-out', () => {
-    it('waives that a standby is still managed and that its primary must come first, if that is in the same migration', () => {
+    it('tolerates that a standby is still managed and that its primary must come first, if that is in the same migration', () => {
       const result = buildPrecheckResult({ objections: [PROBABLY_STILL_MANAGED, PRIMARY_FIRST] });
 
       expect(findPrecheckFailure('sh', STANDBY_SPEC, result, BEFORE_MOVE_OUT_OF_PAIR)).toBeUndefined();
@@ -57,7 +57,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
       });
     });
 
-    // The move-out resolves that it is still managed, so that objection is waived, and two are left.
+    // The move-out resolves that it is still managed, so that objection is tolerated, and two are left.
     it('fails for a standby that moves without its primary, with the kind of the first objection left and the words of all', () => {
       const result = buildPrecheckResult({ objections: [STILL_MANAGED, PRIMARY_FIRST, IDC_MISMATCH] });
 
@@ -92,7 +92,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
   describe("before a rollback aborts another OCP's failed takeover", () => {
     const beforeAbort: PrecheckStage = { kind: 'before-abort' };
 
-    it('waives that the cluster is definitely still managed, which the abort resolves', () => {
+    it('tolerates that the cluster is definitely still managed, which the abort resolves', () => {
       const result = buildPrecheckResult({ objections: [STILL_MANAGED] });
 
       expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, beforeAbort)).toBeUndefined();

@@ -150,18 +150,18 @@ describe('the group of a migration, which is what runs while the OBProxies that 
   it('includes the migrations of a second OBProxy that shares a migration with its own', () => {
     const billingGroup = findProxyGroup(migrations, [front, back], 3);
 
-    expect(billingGroup).toEqual({ proxies: [back, front], migrations: [0, 2, 3] });
+    expect(billingGroup).toEqual({ proxies: [back, front], migrationIndexes: [0, 2, 3] });
   });
 
   it('is only the migration itself if it has no OBProxy', () => {
     const searchGroup = findProxyGroup(migrations, [front, back], 1);
 
-    expect(searchGroup).toEqual({ proxies: [], migrations: [1] });
+    expect(searchGroup).toEqual({ proxies: [], migrationIndexes: [1] });
   });
 
   it('does not extend through an OBProxy that moves after its clusters', () => {
     const shopGroup = findProxyGroup(migrations, [front, { ...back, order: 'clusters-first' }], 0);
 
-    expect(shopGroup).toEqual({ proxies: [front], migrations: [0, 2] });
+    expect(shopGroup).toEqual({ proxies: [front], migrationIndexes: [0, 2] });
   });
 });

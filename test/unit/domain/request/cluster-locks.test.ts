@@ -59,7 +59,7 @@ describe('a request', () => {
       buildClusterWithOwnHost(index + 1, name),
     ]);
     const builder = buildRequest({ migrations }).approve().migrate().closeFollowUps();
-    builder.nextMigration().moveOut().recordLifecycle({ type: 'closed', outcome: 'expired' });
+    builder.nextMigration().moveOut().recordLifecycle({ type: 'terminated', outcome: 'expired' });
 
     expect(listDistinctLocks(builder)).toEqual(['loyalty:1002 in hz', 'loyalty:1002 in sh']);
   });

@@ -12,7 +12,7 @@ describe('the decision log', () => {
   it('records a rejection with its reason, as a decision about all clusters', () => {
     const builder = buildRequest(TWO_MIGRATIONS);
 
-    builder.atMinute(5).recordLifecycle({ type: 'closed', outcome: 'rejected', reason: 'Later' }, GRACE);
+    builder.atMinute(5).recordLifecycle({ type: 'terminated', outcome: 'rejected', reason: 'Later' }, GRACE);
 
     expect(builder.request.decisions).toEqual([
       {

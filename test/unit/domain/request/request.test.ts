@@ -41,13 +41,13 @@ describe('the earliest start of the next migration', () => {
     builder.atMinute(15).recordLifecycle({ type: 'reminded' });
     builder.atMinute(20).approve('U0LINUS');
 
-    expect(builder.request.since).toBe(isoAtMinute(20));
+    expect(builder.request.earliestStartAt).toBe(isoAtMinute(20));
   });
 
   it('moves to the time of Resume', () => {
     const { request } = buildRequest().approve().atMinute(5).pause().atMinute(30).resume();
 
-    expect(request.since).toBe(isoAtMinute(30));
+    expect(request.earliestStartAt).toBe(isoAtMinute(30));
   });
 
   it.each(['migrated', 'rolled-back', 'handed-off'] as const)(
@@ -55,21 +55,21 @@ describe('the earliest start of the next migration', () => {
     (outcome) => {
       const { request } = buildBatch().approve().atMinute(5).moveOut().atMinute(30).end(outcome);
 
-      expect(request.since).toBe(isoAtMinute(30));
+      expect(request.earliestStartAt).toBe(isoAtMinute(30));
     },
   );
 
   it('moves to the rejection of a move-out, because the others had to wait for that', () => {
     const { request } = buildBatch().approve().atMinute(5).send('move-out').atMinute(6).rejectOperation();
 
-    expect(request.since).toBe(isoAtMinute(6));
+    expect(request.earliestStartAt).toBe(isoAtMinute(6));
   });
 
   it("moves to an operator's retry of a blocked migration", () => {
     const builder = buildBatch().approve().atMinute(5).stall({ reason: 'blocked' });
     builder.atMinute(30).chooseRecovery('retry-blocked');
 
-    expect(builder.request.since).toBe(isoAtMinute(30));
+    expect(builder.request.earliestStartAt).toBe(isoAtMinute(30));
   });
 
   it.each(['not-migrated', 'handed-off'] as const)(
@@ -78,7 +78,7 @@ describe('the earliest start of the next migration', () => {
       const builder = buildBatch().atMinute(1).approve();
       builder.atMinute(5).stall({ reason: 'blocked' }).atMinute(30).end(outcome);
 
-      expect(builder.request.since).toBe(isoAtMinute(1));
+      expect(builder.request.earliestStartAt).toBe(isoAtMinute(1));
     },
   );
 
@@ -86,7 +86,7 @@ describe('the earliest start of the next migration', () => {
     const builder = buildRequest().atMinute(1).approve();
     builder.atMinute(5).stall({ reason: 'blocked' }).atMinute(30).record({ type: 'stall-cleared' });
 
-    expect(builder.request.since).toBe(isoAtMinute(1));
+    expect(builder.request.earliestStartAt).toBe(isoAtMinute(1));
   });
 
   // None of these makes it the next migration's turn. Only the end of this migration, or Resume, would.
@@ -94,7 +94,7 @@ describe('the earliest start of the next migration', () => {
     const builder = buildBatch().atMinute(1).approve();
     builder.atMinute(5).moveOut().recordLifecycle({ type: 'reminded' }).pause().cancel();
 
-    expect(builder.request.since).toBe(isoAtMinute(1));
+    expect(builder.request.earliestStartAt).toBe(isoAtMinute(1));
   });
 });
 
@@ -202,7 +202,7 @@ describe('a request', () => {
 
   it('ends as soon as it is closed if nothing has moved, and keeps that time after later events', () => {
     const builder = buildBatch().approve().stall({ reason: 'blocked' });
-    builder.atMinute(5).recordLifecycle({ type: 'closed', outcome: 'rejected' }, GRACE);
+    builder.atMinute(5).recordLifecycle({ type: 'terminated', outcome: 'rejected' }, GRACE);
     builder.atMinute(15).recordLifecycle({ type: 'reminded' });
 
     expect(builder.request.endedAt).toBe(isoAtMinute(5));

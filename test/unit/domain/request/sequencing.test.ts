@@ -97,7 +97,7 @@ describe('the second migration, for which an OBProxy has moved out,', () => {
     const builder = buildRequest({ ...TWO_MIGRATIONS, proxies: [PROXY] }).approve();
     return builder
       .nextMigration()
-      .record({ ...MOVE_OUT_REQUESTED, migrations: [1] }, { type: 'proxies-left' });
+      .record({ ...MOVE_OUT_REQUESTED, migrationIndexes: [1] }, { type: 'proxies-left' });
   }
 
   it('runs before the first', () => {
@@ -130,7 +130,7 @@ describe("the first migration's wait for a user to move an OBProxy out", () => {
     builder.atMinute(6).nextMigration().stall({ reason: 'blocked' });
 
     expect(builder.request.proxyWait).toEqual({
-      migration: 0,
+      migrationIndex: 0,
       proxies: [PROXY.name],
       since: isoAtMinute(5),
       until: isoAtMinute(120),
@@ -138,7 +138,7 @@ describe("the first migration's wait for a user to move an OBProxy out", () => {
     });
   });
 
-  // `since` is the next migration's earliest start. The wait was planned, so it must not make that start late.
+  // `earliestStartAt` is the next migration's earliest start. The wait was planned, so it must not make that start late.
   it.each<{ title: string; act: (builder: RequestBuilder) => RequestBuilder }>([
     {
       title: 'ends when the OBProxy has left, and a late start counts from then',
@@ -151,7 +151,7 @@ describe("the first migration's wait for a user to move an OBProxy out", () => {
     },
     {
       title: 'ends when the request expires, and a late start counts from then',
-      act: (builder) => builder.recordLifecycle({ type: 'closed', outcome: 'expired' }),
+      act: (builder) => builder.recordLifecycle({ type: 'terminated', outcome: 'expired' }),
     },
     {
       title: 'ends when an outage blocks the migration, and a late start counts from then',
@@ -164,6 +164,6 @@ describe("the first migration's wait for a user to move an OBProxy out", () => {
   ])('$title', ({ act }) => {
     const { request } = act(beginWaitAtMinute5().atMinute(30));
 
-    expect(request).toMatchObject({ proxyWait: undefined, since: isoAtMinute(30) });
+    expect(request).toMatchObject({ proxyWait: undefined, earliestStartAt: isoAtMinute(30) });
   });
 });

@@ -7,7 +7,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { isBackupWaived, listUnapprovedResults } from '../../../../src/domain/request/unapproved-results.ts';
+import { isBackupExcused, listUnapprovedResults } from '../../../../src/domain/request/unapproved-results.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import { LOYALTY, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
@@ -20,7 +20,7 @@ function stallOnTenantPay(builder: RequestBuilder): RequestBuilder {
 }
 
 function isWaived({ request, migration }: RequestBuilder, cluster: string, scope: string): boolean {
-  return isBackupWaived(request, migration, { cluster, scope });
+  return isBackupExcused(request, migration, { cluster, scope });
 }
 
 describe('Continue Without Backups for one migration', () => {

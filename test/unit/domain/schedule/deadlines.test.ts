@@ -11,7 +11,7 @@ import { buildRequest, type RequestBuilder } from '../../../support/domain/reque
 import { atMinute, isoAtMinute, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 const REMINDER_EVENT = { type: 'reminded' } as const;
-const EXPIRY_EVENT = { type: 'closed', outcome: 'expired' } as const;
+const EXPIRY_EVENT = { type: 'terminated', outcome: 'expired' } as const;
 const MINUTES_PER_DAY = 24 * 60;
 
 /** Finds the next deadline at a minute. Approvers have `minutesToApprove` from the request on. */
@@ -63,7 +63,7 @@ describe('the next deadline of a request that awaits approval', () => {
 
   // An overdue deadline that changes nothing would make the request due on every tick.
   it('does not exist once the request is rejected', () => {
-    const builder = buildRequest().recordLifecycle({ type: 'closed', outcome: 'rejected' });
+    const builder = buildRequest().recordLifecycle({ type: 'terminated', outcome: 'rejected' });
 
     expect(findDeadline(builder)).toBeUndefined();
   });

@@ -58,7 +58,7 @@ describe('the actions that answer a problem', () => {
 
   it('are only a hand-off if the source has taken the cluster back, because nothing is left to retry or reverse', () => {
     const builder = buildRequest().approve().moveOut().chooseRecovery('roll-back');
-    builder.startTask('takeover', { ocp: 'source' }).record({ type: 'operation-succeeded' });
+    builder.startTask('takeover', { role: 'source' }).record({ type: 'operation-succeeded' });
     builder.stall({ reason: 'unreachable' }).observe({ locations: { [PAYMENTS]: 'source' } });
 
     expect(listActionsByProblem(builder)).toEqual([{ code: 'ocp-unreachable', actions: ['hand-off'] }]);

@@ -343,7 +343,7 @@ describe('a cluster that has moved out', () => {
 
   it("is managed by the source as soon as a rollback's takeover succeeds, while that rollback is still open", () => {
     const builder = buildRequest().approve().moveOut().chooseRecovery('roll-back');
-    builder.startTask('takeover', { ocp: 'source' }).record({ type: 'operation-succeeded' });
+    builder.startTask('takeover', { role: 'source' }).record({ type: 'operation-succeeded' });
 
     expect(listClusterStates(builder)).toEqual([{ phase: 'rolling-back', management: MANAGED_BY_HZ }]);
   });

@@ -127,7 +127,7 @@ describe('rolling forward', () => {
 
   it('is an override if the source falls silent after it was asked to take the cluster back', () => {
     const builder = buildRequest().approve().moveOut().chooseRecovery('roll-back');
-    builder.send('takeover', { ocp: 'source' }).stall({ reason: 'unreachable' });
+    builder.send('takeover', { role: 'source' }).stall({ reason: 'unreachable' });
 
     expect(isOverride('roll-forward', builder.status)).toBe(true);
   });

@@ -58,7 +58,7 @@ describe('the request for a move-out, at 10:30,', () => {
 
   it('guesses 15 minutes for each cluster of its own group', async () => {
     expect(await describeRequest(approveGroup())).toMatchObject({
-      migrations: [0, 2],
+      migrationIndexes: [0, 2],
       groupDurationMs: 30 * 60_000,
     });
   });

@@ -61,7 +61,7 @@ interface PrecheckSetup {
 /** Returns the precheck's `result` or the error that it has `thrown`, and the `secrets` of `payments` afterward. */
 async function runPrecheckWith({ responses, stored = STORED_PASSWORDS, readPassword }: PrecheckSetup) {
   const { engine, request, secretStore, id, sh } = await createIdleEngine(
-    buildRequest({ proxied: [PAYMENTS] }),
+    buildRequest({ possiblyProxiedKeys: [PAYMENTS] }),
   );
   await addSecrets(secretStore, id, OTHER_PASSWORDS);
   await addSecrets(secretStore, id, stored);
@@ -292,7 +292,7 @@ describe('a request in which only another cluster is proxied', () => {
 
   it("neither needs a proxyro password nor sends the other cluster's", async () => {
     const { engine, request, secretStore, id, sh } = await createIdleEngine(
-      buildRequest({ proxied: [LOYALTY] }),
+      buildRequest({ possiblyProxiedKeys: [LOYALTY] }),
     );
     await addSecrets(secretStore, id, { ...STORED_ROOT, ...buildLoyaltyProxyro('stored') });
     sh.precheckTakeover = async () => VALID;
@@ -304,7 +304,7 @@ describe('a request in which only another cluster is proxied', () => {
 
   it("stores the command's root password without undoing a concurrent change to the other cluster's", async () => {
     const { engine, request, secretStore, id, sh } = await createIdleEngine(
-      buildRequest({ proxied: [LOYALTY] }),
+      buildRequest({ possiblyProxiedKeys: [LOYALTY] }),
     );
     await addSecrets(secretStore, id, buildLoyaltyProxyro('old'));
     sh.precheckTakeover = async () => {

@@ -54,7 +54,10 @@ describe('the requirements in the form', () => {
       standby,
     ]);
 
-    expect(takeoverRequirements).toMatchObject({ proxied: ['linked:1002'], unlinked: ['direct:1002'] });
+    expect(takeoverRequirements).toMatchObject({
+      possiblyProxiedKeys: ['linked:1002'],
+      unlinked: ['direct:1002'],
+    });
   });
 
   it('treat a cluster as proxied if the password command has a proxyro password for it', async () => {
@@ -66,7 +69,7 @@ describe('the requirements in the form', () => {
       DIRECT_CLUSTER,
     ]);
 
-    expect(takeoverRequirements).toMatchObject({ proxied: [ORDERS], unlinked: ['direct:1002'] });
+    expect(takeoverRequirements).toMatchObject({ possiblyProxiedKeys: [ORDERS], unlinked: ['direct:1002'] });
     // The last argument marks a prefetch, whose result is cached for the submission.
     expect(readPassword).toHaveBeenCalledWith('hz', ORDERS_CLUSTER, 'proxyro@sys', true);
   });
@@ -139,15 +142,15 @@ describe("a cluster that the source does not link to another request's OBProxy",
   }
 
   it('is proxied if that OBProxy has a follow-up, because the source may have forgotten its links', async () => {
-    const { proxied } = await fetchRequirementsWithProxy({ hasFollowUp: true });
+    const { possiblyProxiedKeys } = await fetchRequirementsWithProxy({ hasFollowUp: true });
 
-    expect(proxied).toEqual([ORDERS]);
+    expect(possiblyProxiedKeys).toEqual([ORDERS]);
   });
 
   it('is not proxied if that OBProxy has no follow-up, because the source knows its links', async () => {
-    const { proxied } = await fetchRequirementsWithProxy({ hasFollowUp: false });
+    const { possiblyProxiedKeys } = await fetchRequirementsWithProxy({ hasFollowUp: false });
 
-    expect(proxied).toEqual([]);
+    expect(possiblyProxiedKeys).toEqual([]);
   });
 });
 
@@ -196,13 +199,13 @@ describe('a recovery without the proxyro password of payments and the root passw
       .stall({ reason: 'blocked', failure: { kind: 'wrong-proxyro-password', ocp } });
 
   it('requires only the root password if payments is not proxied', async () => {
-    const prompts = await fetchPrompts(buildRequest({ proxied: [LOYALTY] }));
+    const prompts = await fetchPrompts(buildRequest({ possiblyProxiedKeys: [LOYALTY] }));
 
     expect(listRequired(prompts)).toMatchObject([LOYALTY_ROOT]);
   });
 
   it('also requires the proxyro password if payments is proxied', async () => {
-    const prompts = await fetchPrompts(buildRequest({ proxied: [PAYMENTS] }));
+    const prompts = await fetchPrompts(buildRequest({ possiblyProxiedKeys: [PAYMENTS] }));
 
     expect(listRequired(prompts)).toMatchObject([PAYMENTS_PROXYRO, LOYALTY_ROOT]);
   });

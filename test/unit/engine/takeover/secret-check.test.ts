@@ -139,7 +139,7 @@ describe('a stored password', () => {
 });
 
 describe('a password command that knows only the root passwords', () => {
-  const spec = { ...EXAMPLE_SPEC, proxied: [LOYALTY] };
+  const spec = { ...EXAMPLE_SPEC, possiblyProxiedKeys: [LOYALTY] };
   const origin = { kind: 'form', spec } as const;
 
   it('supplies those, and gets only the proxied cluster rejected for lack of a proxyro password', async () => {

@@ -147,7 +147,7 @@ describe('a form from which clusters were excluded after the target had named it
       values: { ...values, clustersWithoutProxyro, hasOwnPasswords: true },
       takeoverRequirements: {
         ...takeoverRequirements,
-        proxied: ['orders:1002', 'gone:1'],
+        possiblyProxiedKeys: ['orders:1002', 'gone:1'],
         unlinked: ['crm:1002', 'gone:2'],
         passwords: [askForProxyro('orders:1002', 'crm:1002', 'gone:1'), askForProxyro('gone:2')],
         newHosts: ['10.0.0.2'],
@@ -163,13 +163,15 @@ describe('a form from which clusters were excluded after the target had named it
   });
 
   it('records a cluster without a known OBProxy as possibly proxied if its proxyro password was entered', () => {
-    expect(toRequestSpec(buildReducedForm()).proxied).toEqual(['orders:1002', 'crm:1002']);
+    expect(toRequestSpec(buildReducedForm()).possiblyProxiedKeys).toEqual(['orders:1002', 'crm:1002']);
   });
 
   it('does not record a cluster as proxied if its proxyro password was omitted, which confirms that it has no OBProxy', () => {
     const clustersWithoutProxyro = ['crm:1002'];
 
-    expect(toRequestSpec(buildReducedForm(clustersWithoutProxyro)).proxied).toEqual(['orders:1002']);
+    expect(toRequestSpec(buildReducedForm(clustersWithoutProxyro)).possiblyProxiedKeys).toEqual([
+      'orders:1002',
+    ]);
   });
 
   it('marks only the cluster that runs on the new host 10.0.0.2 as adding hosts to the target', () => {

@@ -307,7 +307,7 @@ describe('the alerts of several migrations', () => {
     await thread.sync(builder.record({ type: 'stall-cleared' }).previousMigration().end('not-migrated'));
     await thread.sync(builder.waitMinutes(1));
 
-    expect(thread.posts.at(-1)?.topic).toEqual({ kind: 'all-clear', migrations: [1] });
+    expect(thread.posts.at(-1)?.topic).toEqual({ kind: 'all-clear', migrationIndexes: [1] });
   });
 
   it('end with a decision only for the migration that it is about, so the other still gets its all-clear', async () => {
@@ -323,7 +323,7 @@ describe('the alerts of several migrations', () => {
     await thread.sync(builder.waitMinutes(1));
 
     const allClears = thread.posts.map(({ topic }) => topic).filter((topic) => topic?.kind === 'all-clear');
-    expect(allClears).toEqual([{ kind: 'all-clear', migrations: [0] }]);
+    expect(allClears).toEqual([{ kind: 'all-clear', migrationIndexes: [0] }]);
     expect(thread.texts.filter((text) => text.startsWith('*Earlier alert.*'))).toEqual([
       expect.stringMatching(/Someone has responded.*`loyalty`/s),
       expect.stringMatching(/It is resolved.*`ledger`/s),

@@ -61,7 +61,7 @@ describe('the request to move an OBProxy out', () => {
   it.each<{ cause: string; interrupt: () => ExampleBuilder }>([
     { cause: 'a pause', interrupt: () => builder.pause() },
     { cause: 'a cancellation', interrupt: () => builder.cancel() },
-    { cause: 'expiry', interrupt: () => builder.recordLifecycle({ type: 'closed', outcome: 'expired' }) },
+    { cause: 'expiry', interrupt: () => builder.recordLifecycle({ type: 'terminated', outcome: 'expired' }) },
     { cause: 'a failed check', interrupt: () => builder.stall({ reason: 'blocked' }) },
     {
       cause: 'the end of the window',

@@ -198,7 +198,7 @@ describe('a form whose clusters have different passwords, and a proxyro password
   it('records that only `payments` must never be taken over without that password', () => {
     const { values } = submit({ ...OWN_PASSWORDS, 'no-proxy': { options: ['yes'] } }, twoClusters);
 
-    expect(toRequestSpec({ ...twoClusters, values }).proxied).toEqual(['payments:1001']);
+    expect(toRequestSpec({ ...twoClusters, values }).possiblyProxiedKeys).toEqual(['payments:1001']);
   });
 
   it("is rejected if its reason contains the second cluster's password", () => {

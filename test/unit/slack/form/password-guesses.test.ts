@@ -1,7 +1,7 @@
 /** A user with five wrong passwords in 15 minutes is blocked, so that the form cannot be used to guess passwords. */
 import { afterEach, assert, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createPasswordAttemptLimiter } from '../../../../src/slack/form/password-attempts.ts';
 import { checkCredentials } from '../../../../src/slack/form/password-check.ts';
+import { createPasswordGuessLimiter } from '../../../../src/slack/form/password-guesses.ts';
 import { createIdleSlack } from '../../../support/app/idle-slack.ts';
 import { buildClusterFacts } from '../../../support/domain/clusters.ts';
 import { buildForm } from '../../../support/views/forms.ts';
@@ -12,10 +12,10 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 describe('the limit on wrong passwords', () => {
-  /** Creates a limiter that has just counted this many wrong passwords of Ada's. An attempt is wrong until it is undone. */
+  /** Creates a limiter that has just counted this many wrong passwords of Ada's. An guess is wrong until it is undone. */
   function createLimiterAfter(wrongCount: number) {
-    const limiter = createPasswordAttemptLimiter();
-    for (let count = 0; count < wrongCount; count += 1) limiter.startAttempt('U0ADA');
+    const limiter = createPasswordGuessLimiter();
+    for (let count = 0; count < wrongCount; count += 1) limiter.startGuess('U0ADA');
     return limiter;
   }
 
@@ -23,7 +23,7 @@ describe('the limit on wrong passwords', () => {
     const limiter = createLimiterAfter(4);
     expect(limiter.isBlocked('U0ADA')).toBe(false);
 
-    limiter.startAttempt('U0ADA');
+    limiter.startGuess('U0ADA');
 
     expect(limiter.isBlocked('U0ADA')).toBe(true);
     expect(limiter.isBlocked('U0GRACE')).toBe(false);
@@ -32,18 +32,18 @@ describe('the limit on wrong passwords', () => {
   it('neither counts a correct password nor starts over after one', () => {
     const limiter = createLimiterAfter(4);
 
-    const markAsCorrect = limiter.startAttempt('U0ADA');
+    const markAsCorrect = limiter.startGuess('U0ADA');
     markAsCorrect();
     expect(limiter.isBlocked('U0ADA')).toBe(false);
 
-    limiter.startAttempt('U0ADA');
+    limiter.startGuess('U0ADA');
     expect(limiter.isBlocked('U0ADA')).toBe(true);
   });
 
   it('forgets each wrong password after exactly 15 minutes, and keeps the later ones', () => {
     const limiter = createLimiterAfter(1);
     vi.advanceTimersByTime(MINUTE_MS);
-    for (let count = 0; count < 4; count += 1) limiter.startAttempt('U0ADA');
+    for (let count = 0; count < 4; count += 1) limiter.startGuess('U0ADA');
 
     vi.advanceTimersByTime(14 * MINUTE_MS - 1);
     expect(limiter.isBlocked('U0ADA')).toBe(true);
@@ -51,7 +51,7 @@ describe('the limit on wrong passwords', () => {
     vi.advanceTimersByTime(1);
     expect(limiter.isBlocked('U0ADA')).toBe(false);
 
-    limiter.startAttempt('U0ADA');
+    limiter.startGuess('U0ADA');
     expect(limiter.isBlocked('U0ADA')).toBe(true);
   });
 });
@@ -95,7 +95,7 @@ describe('20 forms that a user submits in parallel', () => {
     const { slack, checkSecrets } = await submitInParallel(respond);
 
     expect(checkSecrets).toHaveBeenCalledTimes(5);
-    expect(slack.passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
+    expect(slack.passwordGuesses.isBlocked('U0ADA')).toBe(isBlocked);
   });
 
   it('do not keep the blocked user from a recovery that needs no new password', async () => {
