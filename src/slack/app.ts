@@ -72,7 +72,7 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
   receiver.client.on('reconnecting', () => options.log.info('reconnecting to Slack'));
   retryReconnectForever(receiver.client, options.log);
 
-  // Bolt calls `start` for the first connection. If Slack refuses it, the error names the setting to correct.
+  // Bolt calls `start` for the first connection.
   const start = receiver.start.bind(receiver);
   receiver.start = () =>
     start().catch((error: unknown) => {

@@ -18,10 +18,7 @@ export async function checkViewAccess(slack: ListenerContext, userId: string): P
   return denial && formatAccessDenied(denial, formatChannel(slack.channel));
 }
 
-/**
- * Like {@link checkViewAccess}, but logs a denial of `action`. The `member` role also admits workspace
- * members outside the channel.
- */
+/** Like {@link checkViewAccess}, but logs a denial of `action`. */
 export async function authorizeViewer(
   slack: ListenerContext,
   userId: string,

@@ -120,7 +120,6 @@ function createRateLimiter(
       // Slack has probably posted the message, and the caller will retry. Waiting limits the duplicates.
       if (isResponseLost(error)) nextSlotMonotonicMs = performance.now() + lostResponseDelayMs;
 
-      // Only a rate limit is retried here, after as long as Slack asks and before any other call.
       const seconds = getRetryAfterSeconds(error);
       if (seconds === undefined) throw error;
       nextSlotMonotonicMs = performance.now() + seconds * 1_000;

@@ -50,7 +50,6 @@ export function formatSetupAdvice(error: unknown, setting: TokenSetting): string
     return `Something other than Slack's API responded, with HTTP ${error.statusCode}. Check HTTPS_PROXY and SLACK_API_URL, and that the firewall allows slack.com.`;
   }
 
-  // What remains are the calls that Slack itself has rejected, because of the plan or a missing scope.
   if (!(error instanceof WebAPIPlatformError)) return undefined;
   const code = error.data.error;
   if (code === 'plan_upgrade_required') {

@@ -42,7 +42,6 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
     fetchGroupMembers(client, id, await getGroupWorkspace()),
   );
 
-  // The rule in the domain decides which of these lookups are needed.
   function checkRole(userId: string, role: UserRole) {
     const allowlist = role === 'requester' ? options.requesters : options.approvers;
     return checkRoleMembership(userId, role, allowlist, {

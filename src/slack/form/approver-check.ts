@@ -51,11 +51,9 @@ export async function validateApprovers(
 ): Promise<string | undefined> {
   const { userId: requester, values, requiredApprovals } = form;
   const { approvers = [] } = values;
-  // This resolves to one entry per user: the reason why they may not approve, or `undefined` if they may.
   const fetchDenials = (ids: readonly string[]) =>
     Promise.all(ids.map(async (id) => checkPermission(requester, 'approve', await fetchActor(slack, id))));
 
-  // The approvers are users or user groups. Each user who was selected by name must be able to approve.
   const { userIds: candidates, isComplete: areGroupsComplete } = await slack.users.expandGroups(approvers);
   const selectedUsers = approvers.filter((id) => candidates.includes(id));
   const denials = await fetchDenials(selectedUsers);
@@ -80,7 +78,9 @@ export async function validateApprovers(
   return `This request needs ${formatCount(requiredApprovals, 'approval')}, but ${howMany} of its approvers can approve it. Select more approvers.`;
 }
 
-/** Says in plain text that a selected user cannot approve. An input's error cannot show a mention, so it needs the name. */
+/**
+ * Says in plain text that a selected user cannot approve. An input's error cannot show a mention, so it needs the name.
+ */
 async function explainIneligibleUser(
   slack: ListenerContext,
   userId: string,

@@ -104,7 +104,6 @@ async function explainWhyNoneCanMove(
   checked: readonly CheckedMigration[],
   unlisted: ExcludedCluster[],
 ): Promise<RenderedModal> {
-  // If an earlier request has open follow-ups for these clusters, the notice shows only those, and offers to close them.
   const keys = checked.flatMap(({ migration }) => migration.map(({ cluster }) => getClusterKey(cluster)));
   const lockingRequests = uniq(compact(checked.map(({ lockingRequest }) => lockingRequest)));
   const requestWithFollowUps = (await loadListedRequests(slack, lockingRequests))
@@ -118,7 +117,6 @@ async function explainWhyNoneCanMove(
   const explanations = await Promise.all(checked.map((entry) => explainExclusion(slack, entry)));
   const text = [...explanations, ...formatSkippedClusters({ excluded: unlisted })].join('\n');
 
-  // If a standby blocks its primary, the user can move that standby first, or both together.
   const blockingStandbys = checked.flatMap(({ blockers }) => compact(blockers.map(({ standby }) => standby)));
   return renderRetryableNotice(
     text || `OCP ${selection.ocp} no longer lists the selected clusters.`,

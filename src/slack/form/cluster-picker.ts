@@ -162,7 +162,6 @@ function validateSelection(
   isSelected: (cluster: ClusterSummary) => boolean,
 ): string | undefined {
   for (const migration of migrations) {
-    // The last cluster of a migration is its primary.
     const primary = migration.map(getClusterKey).at(-1);
     const missing = migration.filter((cluster) => !isSelected(cluster)).map(getClusterKey);
     if (missing.length > 0) {

@@ -67,7 +67,6 @@ async function loadForm(
   const denial = await slack.users.checkRole(userId, 'requester');
   if (denial !== undefined) return renderNoticeModal(reportAccessDenial(slack, userId, 'open form', denial));
 
-  // What the user has typed after `/moveout` must first be resolved to the clusters of one OCP.
   let { selection } = draft;
   if (typeof selection === 'string') {
     const resolution = await resolveClusterNames(slack, selection);
@@ -90,7 +89,6 @@ async function loadForm(
   const approvers = values?.approvers ?? (await fetchDefaultApprovers(slack, userId));
   const form = createFormModel(slack, { userId, selection, values: { ...values, approvers } }, clusters);
 
-  // A target OCP may need passwords and an SSH credential, and may rule out some of the clusters.
   const { target } = form.values;
   if (target === undefined || target === MANUAL_TAKEOVER) return renderForm(form);
   return renderForm(await loadTargetRequirements(slack, form, target));

@@ -46,7 +46,6 @@ export async function resolveClusterNames(slack: ListenerContext, query: string)
   const managed = listManagedClusters(listings);
   const matches = managed.filter((cluster) => query === '' || matchesClusterName(query, cluster));
 
-  // The whole text names no cluster, so it may be a list of names.
   const [match] = matches;
   if (match === undefined) return resolveNameList(slack, query, listings);
 
@@ -54,7 +53,7 @@ export async function resolveClusterNames(slack: ListenerContext, query: string)
     return { kind: 'resolved', selection: { ocp: match.ocp, clusters: [getClusterKey(match)] } };
   }
 
-  // The user must choose. Only the picker of all clusters offers "Select all", for which it needs the counts.
+  // Only the picker of all clusters offers "Select all", for which it needs the counts.
   const eligibleCounts = query === '' ? await slack.engine.countEligibleClusters(listings) : undefined;
   const intro = [PICKER_QUESTION, ...formatUnreadableOcps(listings)].join('\n');
   return { kind: 'unresolved', modal: renderClusterPicker(matches, intro, eligibleCounts) };

@@ -47,7 +47,6 @@ export async function checkCredentials(
     return { kind: 'refused', response: rejectInputs({ [getPasswordBlockId(filledPrompt)]: message }) };
   }
 
-  // The guess counts as wrong while it is checked, so that submitting many forms at once cannot exceed the limit.
   const forgetGuess = passwordGuesses.startGuess(userId);
   const result = await engine.checkSecrets(check).catch((error: unknown) => {
     // An outage must not lock anyone out.
@@ -55,7 +54,7 @@ export async function checkCredentials(
     throw error;
   });
 
-  // It keeps counting only if the user has typed a wrong password, and not if a stored or omitted one has failed.
+  // The guess counts only if the user has typed a wrong password, and not if a stored or omitted one has failed.
   if (result.hasGuess) {
     log.warn('user entered a wrong database password', { user: userId });
   } else {
@@ -77,8 +76,8 @@ export function rejectPasswords(
     }
   }
 
-  // If the check was too slow for errors at the inputs, the modal shows `text` as one notice. That has no room for
-  // a paragraph about each of 20 inputs, so it has one for each account's wrong passwords, and one for its missing ones.
+  // If the check was too slow for errors at the inputs, the modal shows `text` as one notice. That has no room for a
+  // paragraph about each of 20 inputs, so it has one for each account's wrong passwords, and one for its missing ones.
   const groups = groupBy(wrongPasswords, ({ account, isOmitted }) => `${account} ${isOmitted}`);
   const reasons = groups.map((rejections) => escapeText(formatRejections(rejections, prompts), 1_400));
   return { errors, title: 'Password Not Accepted', text: formatRejectedInput(reasons) };

@@ -8,7 +8,7 @@ export const MAX_WRONG_GUESSES = 5;
 
 const WINDOW_MS = 15 * 60_000;
 
-/** Counts each user's failed guesses in a sliding 15-minute window. The counts are lost on restart. */
+/** Counts each user's wrong guesses in a sliding 15-minute window. The counts are lost on restart. */
 export interface PasswordGuessLimiter {
   /** Whether the user must wait before trying another password. */
   isBlocked(userId: string): boolean;

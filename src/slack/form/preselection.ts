@@ -26,7 +26,6 @@ export function formatPreselection({ ocp, batch, omitted }: Preselection): strin
     `*Moveout preselected ${preselected} in OCP ${ocp}.* The next step checks each selected cluster, and skips any that cannot move yet.`,
   ];
 
-  // The clusters that were omitted for the same reason share a line.
   for (const [reason, explanation] of explanations) {
     const omissions = omitted.filter((omission) => omission.reason === reason);
     const keys = omissions.flatMap(({ migration }) => migration.map(getClusterKey));

@@ -49,7 +49,6 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     migrations: toMigrationSpecs(form, prompts),
   };
 
-  // Without a target OCP, the request only moves the clusters out.
   if (prompts === undefined) return spec;
   return { ...spec, target: prompts.ocp, possiblyProxiedKeys: listPossiblyProxied(prompts, values) };
 }
@@ -78,7 +77,9 @@ function shouldRetainAddresses(form: FormModel): boolean {
   return areLinksUnknown && form.migrations.flat().every(({ hasMoveOutOptions }) => hasMoveOutOptions);
 }
 
-/** Builds the spec of each cluster, with its hosts to delete and its warnings, grouped into migrations in their order. */
+/**
+ * Builds the spec of each cluster, with its hosts to delete and its warnings, grouped into migrations in their order.
+ */
 function toMigrationSpecs(form: FormModel, prompts: TakeoverPrompts | undefined): RequestSpec['migrations'] {
   const hostsToDelete = listFormHosts(form).filter((host) => !isHostRetained(form, host));
   const hostIdsToDelete = hostsToDelete.map(({ id }) => id);

@@ -50,7 +50,6 @@ export async function submitForm(
   const spec = toRequestSpec(form);
   const secrets = parseFormSecrets(state, form);
   const prompts = getFormTakeoverPrompts(form);
-  // Without a target OCP, there are no takeover inputs to verify.
   if (prompts === undefined) return submitOrReportConflict(slack, { viewId, spec, secrets });
 
   // The target's precheck reveals a wrong password now, while the clusters are still safe in the source.

@@ -1,5 +1,3 @@
-/** Loads what the chosen target OCP needs for the takeover. */
-
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { reportError } from '../client/error-reporter.ts';
 import type { ListenerContext } from '../context.ts';
@@ -25,8 +23,6 @@ export async function loadTargetRequirements(
   const { engine } = slack;
   const requests = await engine.loadActiveRequests();
 
-  // A migration is excluded if another request has reserved a cluster's name in the target, or if the preflight
-  // checks find a blocker now that they know the target.
   const remaining = excludeMigrations(form, (migration) => {
     const conflict = findConflictingRequest(requests, migration, target);
     if (conflict !== undefined) {

@@ -71,7 +71,6 @@ export function renderStandbyButtons(
   return [buildButton(label, `${OPEN_FORM_ACTION_ID}.both`, value), ...standbyButtons];
 }
 
-/** Renders a button for each similar cluster. */
 export function renderSuggestionButtons(suggestions: readonly ClusterIdentity[]): Button[] {
   return renderClusterButtons(suggestions, (key, ocpName) => `${key} in OCP ${ocpName}`);
 }

@@ -1,5 +1,3 @@
-/** Publishes the App Home tab. */
-
 import type { AnyMiddlewareArgs, Middleware } from '@slack/bolt';
 import type { HomeView } from '@slack/types';
 import { hasApproved, type MigrationRequest } from '../../domain/request/request.ts';

@@ -86,14 +86,12 @@ async function runCardAction(
   const triggerId = click.trigger_id;
   const view = createRequestView(slack, request);
 
-  // A new request for the clusters that can be requested again starts with this request's choices.
   if (action === 'request-again') {
     const clusters = view.status.requestableClusters.map(({ key }) => key);
     const selection = { ocp: view.spec.source, clusters, withStandbys: true };
     return openForm(slack, triggerId, { userId, selection, values: toFormValues(view.spec, view.now) });
   }
 
-  // The task, the details and the summary only show something.
   const callbackId = toCardActionId(action);
   if (!isRequestAction(action)) {
     return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
@@ -112,7 +110,6 @@ async function runCardAction(
     );
   }
 
-  // An action without risk or input is taken at once. Every other one must be confirmed.
   if (ACTIONS[action].isHarmless?.(request)) {
     const denial = await recordDecision(slack, decision);
     if (denial !== undefined) await replyPrivately(slack, click, denial.text);
@@ -131,13 +128,11 @@ async function loadInfoModal(
   request: MigrationRequest,
   { action, userId, view }: { action: CardAction; userId: string; view: RequestView },
 ): Promise<string[]> {
-  // The requester may always view their own request.
   const denial = request.spec.requester === userId ? undefined : await authorizeViewer(slack, userId, action);
   if (denial !== undefined) return [denial];
 
   if (action === 'task') {
     const report = await slack.engine.fetchTaskReport(request);
-    // If the OCP cannot be read, the modal shows the error together with the task's last observed state.
     const error = report.kind === 'stale' ? reportError(slack, 'task view', report.error) : undefined;
     return formatTask(view, { ...report, error });
   }
@@ -189,7 +184,6 @@ async function redirectStaleAlert(
   // A button that only shows something is never out of date.
   if (!isRequestAction(action)) return false;
 
-  // The version token tells whether the action is offered for the same situation as when the alert was posted.
   const view = createRequestView(slack, request);
   const isOffered = view.status.actions.some(
     (offer) => offer.kind === action && offer.versionToken === versionToken,

@@ -110,7 +110,6 @@ function parseCommand(words: readonly string[]): {
   const subcommand = SUBCOMMANDS.find(({ name }) => name === first.toLowerCase());
   if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
 
-  // A request's ID alone asks for its status.
   if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return { subcommand: STATUS, argument: first };
 
   // Actions are taken only with buttons, so a typed one shows where those are.

@@ -38,7 +38,6 @@ export async function handleOpenFormClick(
   slack: ListenerContext,
   { body, action }: SlackActionMiddlewareArgs<BlockAction<ButtonAction>>,
 ): Promise<void> {
-  // A button in a message or in App Home opens a new modal.
   const { view } = body;
   if (view === undefined || view.type === 'home') {
     return openForm(slack, body.trigger_id, {
@@ -52,7 +51,6 @@ export async function handleOpenFormClick(
 
   await updateModal(slack, view.id, { view: renderLoadingView() });
 
-  // Check Again repeats the modal's own selection. Every other button carries one in its value.
   const selection =
     action.action_id === CHECK_AGAIN_ACTION_ID ? session.selection : parseSelection(action.value);
   await populateForm(slack, view.id, { ...session, selection });
@@ -66,7 +64,6 @@ export async function handlePickerSubmission(
   const session = getFormSession(slack, view.id);
   if (session === undefined) return ack(buildErrorAction(view));
 
-  // Only the picker that "Select all" has filled has a preselection, and its inputs differ from the empty one's.
   const { preselection } = session;
   const picked =
     preselection === undefined

@@ -1,5 +1,3 @@
-/** Gathers what every overview shows. */
-
 import { isSettled } from '../../domain/request/request.ts';
 import type { ListenerContext } from '../context.ts';
 import { loadListedRequests } from '../listed-requests.ts';

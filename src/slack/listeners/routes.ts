@@ -21,7 +21,9 @@ import {
   handlePickerSubmission,
 } from './form.ts';
 
-/** Registers every listener. Only submissions are acknowledged by their handlers, because that ack carries the response. */
+/**
+ * Registers every listener. Only submissions are acknowledged by their handlers, because that ack carries the response.
+ */
 export function registerListeners(app: App, slack: ListenerContext): void {
   function afterAck<Args>(handle: (slack: ListenerContext, args: Args) => Promise<void>) {
     return async (args: Args & { ack(): Promise<void> }) => {

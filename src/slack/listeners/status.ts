@@ -41,7 +41,6 @@ export async function handleStatusCommand(slack: ListenerContext, query: string)
     );
   }
 
-  // The query is a request's ID, or the name of a cluster, which several open requests may include.
   const openRequests = await slack.engine.loadOpenRequests();
   const requestById = await loadRequestById(slack, query);
   const matches = requestById ? [requestById] : listRequestsFor(query, openRequests);

@@ -32,7 +32,6 @@ export async function deliverSummary(
   const sections = packLines(lines);
   if (sections.length <= MAX_SECTIONS[surface]) return sections;
 
-  // The summary is too long for this surface, so it is sent as a plain text file.
   const filename = `${view.status.id}-summary.txt`;
   const mrkdwn = `${lines.join('\n')}\n`;
   const text = toPlainText(mrkdwn, await fetchUserNames(slack, listMentionedUsers(mrkdwn)));

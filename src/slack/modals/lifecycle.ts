@@ -148,7 +148,8 @@ export function withNoticeAtBothEnds(view: ModalView, response: ModalResponse): 
 function renderResponseView(submitted: ViewOutput, response: ModalResponse): ModalView {
   const { text, view, errors } = response;
 
-  // The response brings a view of its own. A form also gets the text as a notice, whereas any other view already says it.
+  // The response brings a view of its own. A form also gets the text as a notice, whereas any other view already says
+  // it.
   if (view !== undefined) return view.submit === undefined ? view : withNotice(view, response);
 
   // Without errors, the user has nothing to correct, so the text replaces the inputs.
@@ -156,7 +157,6 @@ function renderResponseView(submitted: ViewOutput, response: ModalResponse): Mod
   const header = { title: 'Moveout', callbackId };
   if (errors === undefined || submit === null || close === null) return renderTextModal(header, text);
 
-  // Otherwise the submitted view is shown again, with the text as a notice.
   const buttons = { submit: submit.text, close: close.text };
   return withNoticeAtBothEnds(buildModal({ ...header, ...buttons, blocks }), response);
 }

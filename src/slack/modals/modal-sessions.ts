@@ -31,11 +31,16 @@ export interface RenderedModal {
 
 /** The response to a submission that did not succeed. Without `view` or `errors`, only `text` is shown. */
 export interface ModalResponse extends Partial<RenderedModal> {
-  /** Replaces the title, which never scrolls out of view, while `text` accompanies the inputs. At most 24 characters. */
+  /**
+   * Replaces the title, which never scrolls out of view, while `text` accompanies the inputs. At most 24 characters.
+   */
   readonly title?: string;
   /** The reason in mrkdwn. It appears in the modal, or in a private message if the user has closed the modal. */
   readonly text: string;
-  /** Error messages by block ID, in plain text. They keep the inputs on screen. If they come too late for the ack, `text` is shown. */
+  /**
+   * Error messages by block ID, in plain text. They keep the inputs on screen. If they come too late for the ack,
+   * `text` is shown.
+   */
   readonly errors?: Readonly<Record<string, string>> | undefined;
 }
 

@@ -1,4 +1,3 @@
-/** Reads input values from a modal's state. */
 import type { ViewOutput, ViewStateValue } from '@slack/bolt';
 
 /**

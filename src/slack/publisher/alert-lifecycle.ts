@@ -62,7 +62,6 @@ export function planOpenAlert(
     : previous;
   const content = alert.format(isReminder ? admins : undefined);
 
-  // Only the first critical message of an alert also goes to the channel.
   const isBroadcast = alert.isCritical === true && previous?.channelTs === undefined;
   return {
     kind: 'alert',
@@ -86,7 +85,9 @@ function isReminderDue({ postedAt, isReminder }: AlertState, now: Date): boolean
   return hasElapsed(postedAt, isReminder ? HOUR_MS : FIRST_REMINDER_DELAY_MS, now);
 }
 
-/** Plans an alert whose cause is gone. It ends with a decision, with the end of its migrations, or with an all-clear. */
+/**
+ * Plans an alert whose cause is gone. It ends with a decision, with the end of its migrations, or with an all-clear.
+ */
 export function planClosingAlert(key: string, state: AlertState, view: RequestView): AlertUpdate {
   const { status, now } = view;
   const { summary, migrationIndexes, goneAt = now.toISOString() } = state;
@@ -123,7 +124,9 @@ export function planClosingAlert(key: string, state: AlertState, view: RequestVi
   return { ...close('resolved'), post: formatAllClear(view, recovered) };
 }
 
-/** Whether a cluster has another problem or cannot be checked, or OCP has yet to answer the attempt that is under way. */
+/**
+ * Whether a cluster has another problem or cannot be checked, or OCP has yet to answer the attempt that is under way.
+ */
 function mayStillFail(clusters: readonly ClusterStatus[], status: RequestStatus): boolean {
   return clusters.some(
     ({ key, phase, migrationIndex }) =>

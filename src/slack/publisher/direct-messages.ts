@@ -41,7 +41,6 @@ export async function notifyByDirectMessage(
     texts,
   });
 
-  // The approvers' groups are expanded to their members. The administrators' groups are left out.
   const adminUsers = splitUsersAndGroups(slack.admins).users;
   const ids = [spec.requester, ...adminUsers, ...spec.approvers, ...approvals.map(({ user }) => user)];
   const { userIds } = await slack.users.expandGroups(ids);
@@ -75,7 +74,6 @@ export function createCredentialDelivery(client: WebClient): CredentialDelivery 
           throw new SlackError('Slack did not open a direct message with the requester.');
         }
 
-        // The first of several files starts their thread.
         if (clusterCount > 1 && !threadsByRequest.has(id)) {
           const { ts = '' } = await client.chat.postMessage({
             channel,

@@ -14,7 +14,6 @@ export type EditResult = 'updated' | 'deleted' | 'locked';
 /** One request's thread in Slack, and the cursor that records what it shows. */
 export interface Thread {
   getCursor(): Cursor;
-  /** Stores changes to the cursor. */
   save(changes: Partial<Cursor>): Promise<void>;
   /** Posts a reply. Resolves to its `ts`, unless it cannot be edited. */
   post(reply: Reply): Promise<string | undefined>;

@@ -172,7 +172,6 @@ export function formatCardActionLabel(action: CardAction, status: RequestStatus)
   if (isRequestAction(action)) return formatActionLabel(action, status);
   if (action !== 'request-again') return MODAL_LABELS[action];
 
-  // The label names the clusters only if the new request would leave some out.
   const { clusters, requestableClusters } = status;
   const coversAll = clusters.every(({ key }) => requestableClusters.some((cluster) => cluster.key === key));
   if (coversAll) return 'New Request';
@@ -241,7 +240,6 @@ function formatScopedLabel(
   const [first] = clusters;
   if (first === undefined || clusters.length > 1) return format(`${clusters.length} Clusters`);
 
-  // The name gets the room that the rest of the label leaves, but at least eight characters.
   const nameLimit = Math.max(8, SLACK_LIMITS.buttonText - getTextLength(format('')));
   return format(truncate(toSingleLine(first.label), nameLimit));
 }

@@ -213,7 +213,6 @@ export function buildSections(
   const chunks = packLines(lines);
   if (chunks.length <= maxBlocks) return chunks.map(buildSection);
 
-  // The last section that is shown ends with the number of lines that are not.
   const hiddenLines = chunks.slice(maxBlocks).flatMap((text) => text.split('\n'));
   const visible = chunks.slice(0, maxBlocks);
   const lastVisible = visible.pop();

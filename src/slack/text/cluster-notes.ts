@@ -83,7 +83,7 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
   return clusters.some(({ phase }) => phase === 'not-migrated') ? 'aborted' : 'rolled back';
 }
 
-/** Says who closed a request, or why it expired; `undefined` if it was not closed. */
+/** Says who terminated a request, or why it expired; `undefined` if it was not terminated. */
 export function formatClosure(view: RequestView): string | undefined {
   const { termination, approvedBy, decisions } = view.status;
   if (termination === undefined) return undefined;

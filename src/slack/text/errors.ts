@@ -70,7 +70,6 @@ function formatLateClick(
       : "Your click closed nothing. You can confirm an OBProxy only once this request's migrations of its clusters have ended. Run `/moveout status` to see the open follow-ups.";
   }
 
-  // The request has ended. If a user canceled or rejected it, the message names them.
   if (endedAt !== undefined && termination !== undefined) {
     return termination.outcome === 'expired'
       ? 'This request has expired, so your click had no effect.'

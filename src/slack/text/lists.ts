@@ -1,5 +1,3 @@
-/** Formats lists and counts. */
-
 import type { FailedSubtask } from '../../domain/failure/failure.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { escapeText, formatCode } from './mrkdwn.ts';

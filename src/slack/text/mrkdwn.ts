@@ -60,7 +60,9 @@ export function formatChannel(id: string): string {
 
 /** Slack's limits, each with its source. Lengths are in code points. */
 export const SLACK_LIMITS = {
-  /** Socket Mode is reported to drop a message above 20,480 bytes (slack-go/slack#1196). The rest is for the envelope. */
+  /**
+   * Socket Mode is reported to drop a message above 20,480 bytes (slack-go/slack#1196). The rest is for the envelope.
+   */
   ackPayloadBytes: 20_000,
   /** See `ModalView.title` in `@slack/types`. */
   viewTitle: 24,

@@ -79,13 +79,10 @@ function findFailureOcp({ ocp, cause }: Problem['failure'] = {}): string | undef
   return cause !== undefined && 'ocp' in cause ? cause.ocp : ocp;
 }
 
-/** Formats the clusters, hosts, OCP and task that a problem is about. */
 function createSubjectPhrases(problem: Problem, ocpName: string, view: RequestView): SubjectPhrases {
-  // Some problems concern one cluster, such as a standby. The others concern the whole migration.
   const clusters = listMigrationClusters(view.status, problem.migrationIndex);
   const subject = 'cluster' in problem ? clusters.find(({ key }) => key === problem.cluster) : undefined;
 
-  // A host can occur in several clusters or subtasks, but is named once.
   const clusterSpecs = view.spec.migrations[problem.migrationIndex] ?? [];
   const allHostNames = uniq(clusterSpecs.flatMap(listSpecHosts).map(({ name }) => name));
   const failedSubtasks = 'subtasks' in problem ? problem.subtasks : [];
@@ -109,7 +106,6 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
   const { status } = view;
   const isBlocked = problem.state === 'blocked';
 
-  // The advice names only buttons that the card offers for this migration.
   const offeredActions = listProblemActions(problem, status);
   const formatButton = (kind: ActionKind) =>
     offeredActions.includes(kind) && formatButtonReference(kind, status);

@@ -185,7 +185,6 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
     steps.push(`First get ${formatClusters(atRisk)} into exactly one OCP, as the request's card describes.`);
   }
 
-  // A brief outage asks nothing of the reader unless it is critical. Any other problem gets the steps that fix it.
   const severity = getProblemSeverity(problem, status);
   if (isBriefOutage(problem) && severity !== 'critical') {
     steps.push('Wait while Moveout retries. It posts an alert if this lasts five minutes.');
@@ -336,7 +335,7 @@ function formatOutageAdvice(
   return isTakeoverHeldUp && alternative ? alternative : escalate;
 }
 
-/** Explains the watchdog's alert. A failure has an `origin` only if it did not come from an OCP. */
+/** Explains the watchdog's alert. */
 function describeIdleMigration(
   { failure }: Problem,
   { detail, ocpLink, escalate, manualTakeover }: ProblemPhrases,
@@ -356,7 +355,6 @@ function describeOtherOcp(_: Problem, { view, clusters, formatButton }: ProblemP
     return [['Someone moved a cluster to an OCP that is not part of this request.'], []];
   }
 
-  // The text names the clusters that are there, and the OCP if Moveout knows which one it is.
   const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
   const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
   const management = elsewhere[0]?.management;

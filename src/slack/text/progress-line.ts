@@ -34,7 +34,9 @@ export function formatProgressBar({ done, total }: RequestStatus['progress']): s
   return '█'.repeat(filled).padEnd(BAR_LENGTH, '░');
 }
 
-/** Formats a line such as ``13 of 40 migrated · Now: `bank-14` (taking over) · Queued: 26 clusters · ETA 01:20 UTC``. */
+/**
+ * Formats a line such as ``13 of 40 migrated · Now: `bank-14` (taking over) · Queued: 26 clusters · ETA 01:20 UTC``.
+ */
 export function formatProgressLine(view: RequestView): string {
   const { status } = view;
 

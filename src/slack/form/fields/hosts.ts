@@ -62,7 +62,6 @@ export function renderHostsField(form: FormModel): KnownBlock[] {
 function renderUndeletableHosts(form: FormModel): KnownBlock[] {
   const allHosts = listFormHosts(form);
 
-  // A host that two clusters share is listed once.
   const entriesByAddress = new Map<string, string>();
   for (const { host, disposition } of classifyHosts(form)) {
     if (disposition.kind === 'delete' || entriesByAddress.has(host.address)) continue;
@@ -174,7 +173,6 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
     .filter(({ address }) => !retainedAddresses.includes(address))
     .map((host) => formatHostName(host, hosts));
 
-  // Without a target, the user selects the exceptions: the hosts to keep.
   if (form.takeoverRequirements === undefined) {
     const field = {
       id: HOSTS_BLOCK_ID,

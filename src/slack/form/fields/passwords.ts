@@ -33,7 +33,6 @@ export function getPasswordBlockId({ account, clusters, isIndividual }: Password
 export function renderPasswordInputs(prompts: TakeoverPrompts, place: 'form' | 'recovery'): KnownBlock[] {
   return prompts.passwords.map((prompt) => {
     const { account, clusters, isRequired } = prompt;
-    // The label names the clusters only if the input does not apply to all of them.
     const clusterSuffix = clusters.length === prompts.clusters.length ? '' : ` for ${joinItems(clusters)}`;
     const isCorrection = place === 'recovery' && !isRequired;
 

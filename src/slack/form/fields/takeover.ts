@@ -44,7 +44,6 @@ function renderCredentialFields(prompts: TakeoverPrompts): KnownBlock[] {
   if (prompts.newHosts.length === 0) return [];
   const blocks = [renderCredentialInput(prompts)];
 
-  // If the OCP has only one host type, that is used without asking.
   const { types } = prompts.hostOptions;
   if (types.length > 1) {
     const actionId = getHostActionId(HOST_TYPE_BLOCK_ID, prompts);
@@ -84,13 +83,11 @@ function parseHostSettings(prompts: TakeoverPrompts, state: ViewState) {
   const findSelectedId = (blockId: string, offered: readonly NamedResource[]) =>
     offered.find(({ id }) => String(id) === getInput(blockId)?.selected_option?.value)?.id;
 
-  // The credential is selected from the OCP's list. Only if the OCP lists none is its ID typed.
   const typedId = Number(getInput(CREDENTIAL_BLOCK_ID)?.value);
   const validTypedId = Number.isSafeInteger(typedId) && typedId > 0 ? typedId : undefined;
   const credentialId =
     credentials.length > 0 ? findSelectedId(CREDENTIAL_BLOCK_ID, credentials) : validTypedId;
 
-  // The host type has an input only if there is a choice.
   const hostTypeId = types.length > 1 ? findSelectedId(HOST_TYPE_BLOCK_ID, types) : types[0]?.id;
   return { credentialId, hostTypeId };
 }
@@ -109,7 +106,6 @@ export function validateTakeoverInputs(
     if (getTextValue(state, blockId) === '') errors[blockId] = 'Enter the password.';
   }
 
-  // An SSH credential and a host type are needed only to add hosts.
   if (newHosts.length === 0) return errors;
   const { credentialId, hostTypeId } = parseHostSettings(prompts, state);
   if (credentialId === undefined) {

@@ -91,7 +91,9 @@ function renderButton(
   return buildButton(label, toCardActionId(action), encodeAction(action, status), appearance);
 }
 
-/** Encodes the value of a button or menu item. An action that changes nothing, such as Details, has no version token. */
+/**
+ * Encodes the value of a button or menu item. An action that changes nothing, such as Details, has no version token.
+ */
 function encodeAction(action: CardAction, status: RequestStatus): string {
   const offer = status.actions.find(({ kind }) => kind === action);
   return encodeButtonValue({ action, id: status.id, versionToken: offer?.versionToken ?? '' });
@@ -123,7 +125,6 @@ function listLikelyActions(status: RequestStatus): readonly CardAction[] {
   if (phase === 'needs-attention') return ['retry-blocked'];
   if (phase === 'scheduled') return ['retry-blocked', 'pause', hasTask ? 'task' : 'cancel'];
 
-  // Cancel has a button only while there is neither an active migration nor a task to view.
   const isIdle = activeMigrationIndex === undefined && !hasTask;
   return ['retry-blocked', isIdle ? 'cancel' : 'task'];
 }

@@ -95,7 +95,9 @@ function describeRequest(view: RequestView): CardBody {
   };
 }
 
-/** Describes the one thing that matters most: a problem, the approval, an urgent follow-up, a pause, or the progress. */
+/**
+ * Describes the one thing that matters most: a problem, the approval, an urgent follow-up, a pause, or the progress.
+ */
 function describeMigrations(view: RequestView): CardBody {
   const { status } = view;
   const problem = findHeadlineProblem(status);
@@ -111,7 +113,10 @@ function describeMigrations(view: RequestView): CardBody {
   return status.phase === 'paused' ? describePause(view) : describeProgress(view);
 }
 
-/** Describes the problem in the headline: its clusters, what is wrong and the next step. The rest goes below the buttons. */
+/**
+ * Describes the problem in the headline: its clusters, what is wrong and the next step. The rest goes below the
+ * buttons.
+ */
 function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
@@ -149,7 +154,6 @@ function describeProgress(view: RequestView): CardBody {
   const { status } = view;
   const notes = [...formatFollowUpSteps(view), ...formatOpenNotes(view)];
 
-  // While Moveout waits for the requester to move OBProxies out, the card says how to do that.
   if (status.proxyWait !== undefined) {
     return {
       lines: formatMoveOutRequest(status.proxyWait, view),
@@ -172,7 +176,9 @@ function describeProgress(view: RequestView): CardBody {
   };
 }
 
-/** Describes a pause. If a rollback or a hand-off has caused it, the facts are about that migration's clusters alone. */
+/**
+ * Describes a pause. If a rollback or a hand-off has caused it, the facts are about that migration's clusters alone.
+ */
 function describePause(view: RequestView): CardBody {
   const { status } = view;
   const setback = listMigrationClusters(status, findSetbackIndex(status));

@@ -54,7 +54,9 @@ export function formatOpenNotes(view: RequestView): TextParts {
   ];
 }
 
-/** Whether an open request's card lists its follow-ups. It does not while it runs, or has something more urgent to say. */
+/**
+ * Whether an open request's card lists its follow-ups. It does not while it runs, or has something more urgent to say.
+ */
 function hasRoomForFollowUps(status: RequestStatus): boolean {
   return (
     status.phase !== 'running' &&
@@ -64,14 +66,15 @@ function hasRoomForFollowUps(status: RequestStatus): boolean {
   );
 }
 
-/** Mentions a problem that is not in the headline. Its next step is left to its alert, so that the card has only one. */
+/**
+ * Mentions a problem that is not in the headline. Its next step is left to its alert, so that the card has only one.
+ */
 function formatOtherProblem(problem: Problem, view: RequestView): string {
   const names = formatClusters(listMigrationClusters(view.status, problem.migrationIndex));
   const icon = getStatusIcon({ ...view.status, severity: getProblemSeverity(problem, view.status) });
   return `${icon} The migration of ${names} also has a problem. ${formatProblem(problem, view).problem}`;
 }
 
-/** Formats one item for each group of follow-ups. */
 export function formatTasks(view: RequestView, followUps: RequestStatus['followUps']): string[] {
   return groupFollowUps(followUps).map((group) => formatFollowUpItem(group, view));
 }
@@ -100,7 +103,6 @@ export function formatTopFollowUps(
     ];
   }
 
-  // While a cluster is not in the right OCP, or not only there, the routine follow-ups are left out.
   const hasMisplacedCluster = listPlacementFollowUps(status).length > 0;
   const candidates = hasMisplacedCluster ? listPressingFollowUps(status) : status.followUps;
 

@@ -14,7 +14,6 @@ import {
 import type { ListedRequest } from './request-list.ts';
 import { NOTHING_OPEN_MESSAGE, STATUS_TITLE } from './status-overview.ts';
 
-/** The label of the button that opens the form. */
 export const NEW_REQUEST_LABEL = 'Request a Migration';
 
 /** App Home holds 100 blocks, twice as many as a message. */

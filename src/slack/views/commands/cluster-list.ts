@@ -70,7 +70,6 @@ export function renderClusterList(overview: Overview, query = ''): MessageConten
   );
   blocks.push(...renderUnmanagedClusters(unmanaged));
 
-  // Each OCP is one group, with an equal share of the message.
   const groups = groupBy(managed, ({ ocp }) => ocp);
   for (const clusters of groups) {
     const [{ ocp }] = clusters;

@@ -81,7 +81,7 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
     return buildMessage('Moveout found no open requests. To select clusters for a new one, run `/moveout`.');
   }
 
-  // Only the most urgent requests get buttons. Each row needs its own block ID, because Slack rejects duplicates.
+  // Each row needs its own block ID, because Slack rejects duplicates.
   const sorted = sortByUrgency(requests);
   const controls = sorted
     .slice(0, MAX_REQUESTS_WITH_BUTTONS)
@@ -122,7 +122,6 @@ export function renderDoctorReport(results: readonly CheckResult[], denial?: str
   const formatResult = (icon: string, { name, message }: CheckResult) =>
     `${icon} *${name}*${message === undefined ? '' : `: ${escapeText(message, 2_000)}`}`;
 
-  // The first failure or warning is the headline.
   const problems = [
     ...failed.map((result) => formatResult(SEVERITY_ICONS.error, result)),
     ...warnings.map((result) => formatResult(SEVERITY_ICONS.warning, result)),

@@ -91,7 +91,6 @@ function formatRetirementProgress(progress: RetirementProgress): string | undefi
 function describeVerdict(report: DecommissionReport): VerdictText {
   const { ocp, verdict, remaining, strayClusters, hasSkippedRecords, isArbitrationUnknown } = report;
 
-  // Each of these texts is empty if there are no such clusters.
   const names = formatNames(remaining.clusters.map(getClusterKey));
   const doubts = formatStrayClusters(strayClusters);
 

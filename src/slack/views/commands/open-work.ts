@@ -97,7 +97,10 @@ export function renderAttention({ attention }: OpenWork, limit = ATTENTION_LIMIT
   });
 }
 
-/** Renders the requests that need nothing from the reader, and the follow-ups that can wait. The default limit is that of a message. */
+/**
+ * Renders the requests that need nothing from the reader, and the follow-ups that can wait. The default limit is that
+ * of a message.
+ */
 export function renderRoutineWork({ underWay, followUps }: OpenWork, limit = ROUTINE_LIMIT): KnownBlock[] {
   return [
     ...renderGroup({ title: 'Running or waiting', entries: underWay, limit, overflowHint: OVERFLOW_HINT }),

@@ -58,7 +58,6 @@ export function renderHeader(title: string): HeaderBlock {
   return { type: 'header', text: { type: 'plain_text', text: title } };
 }
 
-/** Names each OCP that cannot be read. */
 export function renderUnreadableOcps({ listings }: Pick<Overview, 'listings'>): KnownBlock[] {
   return buildSections(formatUnreadableOcps(listings), { maxBlocks: 1 });
 }

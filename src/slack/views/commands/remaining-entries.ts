@@ -49,8 +49,8 @@ export function listRemainingEntries(report: DecommissionReport, selectAllButton
 function listClusterEntries(report: DecommissionReport, selectAllButton: Button): OverviewEntry[] {
   const { remaining, eligibleKeys, unsettledRequests } = report;
 
-  // A cluster that is not eligible is either in a request already, or not ready for one. `requestLinks` has a link
-  // for each cluster, so its length counts clusters. A suspected metadata cluster has an entry of its own.
+  // A cluster that is not eligible is either in a request already, or not ready for one. A suspected metadata cluster
+  // has an entry of its own.
   const requestLinks: string[] = [];
   const unreadyKeys: string[] = [];
   for (const cluster of remaining.clusters) {

@@ -21,8 +21,9 @@ import { formatProblem } from '../../text/problems.ts';
 import { formatProgressCount } from '../../text/progress-line.ts';
 import type { RequestView } from '../../text/view-context.ts';
 
-/** A request in a list. `cardLink` is the permalink of its card, if Slack has provided one. */
+/** A request in a list. */
 export interface ListedRequest extends RequestView {
+  /** The permalink of its card, if Slack has provided one. */
   readonly cardLink?: string | undefined;
 }
 
@@ -43,7 +44,6 @@ export function describeRequest(
 ): { readonly headline: string; readonly byline: string } {
   const { status, spec } = request;
 
-  // If the given cluster's migration has ended, its result and its end stand in for the request's.
   const cluster = status.clusters.find(({ key }) => key === clusterKey);
   const result = cluster && formatClusterResult(cluster, status);
   const clusterEndedAt = result === undefined ? undefined : cluster?.endedAt;
@@ -95,7 +95,9 @@ function formatMainProblem(request: ListedRequest): string[] {
   return [...formatFactLines(clusters), `*Problem:* ${problem}`, nextStep];
 }
 
-/** Formats one line that counts the finished clusters and names the active and blocked ones, if there is more than one. */
+/**
+ * Formats one line that counts the finished clusters and names the active and blocked ones, if there is more than one.
+ */
 function formatProgress({ status }: RequestView): string[] {
   const { phase, progress } = status;
   if (phase === 'awaiting-approval' || progress.total === 1) return [];

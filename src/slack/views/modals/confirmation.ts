@@ -56,7 +56,6 @@ export function renderConfirmation(
   view: RequestView,
   unreachableOcps: readonly string[] = [],
 ): KnownBlock[] {
-  // The warnings that another OCP may manage the clusters come before the description of the action.
   const ocpsInDoubt = uniq([...unreachableOcps, ...listRivalOcps(kind, view.status)]);
   const continuesAfterExternalMove =
     (kind === 'retry' || choosesDestination(kind)) &&
@@ -69,11 +68,9 @@ export function renderConfirmation(
     INTERRUPTIONS.includes(kind) && formatRestartWarning(view),
   ]);
 
-  // An empty line separates the paragraphs.
   const lines = paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`));
   const blocks: KnownBlock[] = buildSections(lines, { maxBlocks: 20 });
 
-  // Two actions also have an input.
   if (kind === 'skip-backups' && listWaitingClusters(view.status).length > 0) {
     blocks.push(
       buildCheckbox(

@@ -77,7 +77,6 @@ export function describeRollBack(view: RequestView, unreachableOcps: readonly st
       .map(({ scope }) => formatBackupScope(label, scope)),
   );
 
-  // A takeover task is undone first, unless its OCP does not respond.
   const operation = status.recovery?.operation;
   const takeoverTaskLink =
     operation?.kind === 'takeover' &&
@@ -124,7 +123,6 @@ export function describeHandOff(view: RequestView): TextParts {
   const active = listActiveClusters(status);
   const names = formatClusters(active);
 
-  // A cluster counts as taken over once any OCP other than the source manages it.
   const isTakenOver = ({ management }: ClusterStatus) =>
     management.kind === 'elsewhere' ||
     (management.kind === 'managed' && management.ocps.some((ocpName) => ocpName !== status.source));
@@ -152,7 +150,6 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   const operation = status.recovery?.operation;
   const steps: string[] = [];
 
-  // If two OCPs manage a cluster, one of them must release it. Otherwise, the task that was started must finish.
   if (active.some(isManagedTwice)) {
     steps.push(...listReleaseSteps(compact([source, target]), view));
   } else if (operation?.taskId !== undefined) {

@@ -15,7 +15,10 @@ import { formatAllStrategies } from '../../text/strategies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import { formatRequestRecord } from './details.ts';
 
-/** Formats a request's summary as lines of mrkdwn: approvals, clusters, decisions, open follow-ups and backup strategies. */
+/**
+ * Formats a request's summary as lines of mrkdwn: approvals, clusters, decisions, open follow-ups and backup
+ * strategies.
+ */
 export function formatSummary(view: RequestView): string[] {
   const { spec, status } = view;
   const { startedAt, endedAt, termination, clusters, phase } = status;

@@ -41,7 +41,9 @@ export function formatTask(
 
 const STATUS_ICONS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAILED: '❌', RUNNING: '▶️' };
 
-/** Formats the task or one of its subtasks. The status is quoted as OCP reports it, so that it matches the Task Center. */
+/**
+ * Formats the task or one of its subtasks. The status is quoted as OCP reports it, so that it matches the Task Center.
+ */
 function formatStep(step: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
   const { name, status, startTime, finishTime } = step;
   const host = 'host' in step ? formatOnHost(step.host) : '';

@@ -8,14 +8,16 @@ import { compact, toNotificationText } from '../../text/mrkdwn.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
 
-/** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */
+/**
+ * Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be
+ * empty.
+ */
 export function formatDailyReminder(view: RequestView, mentions: string): Reply {
   const { followUps } = view.status;
   const [worst] = followUps;
   const headline = worst && toNotificationText(formatFollowUpState(worst, view.status));
   const notification = compact([getFollowUpIcon(view.status), mentions, `Reminder: ${headline}.`]).join(' ');
 
-  // The reminder suggests closing the follow-ups only if one of them can be closed without an override.
   const isAnyClosable = followUps.some((followUp) => isDue(followUp) && !needsReason(followUp, view.spec));
   const text = compact([
     notification,

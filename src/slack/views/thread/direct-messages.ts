@@ -1,4 +1,3 @@
-/** The wording of direct messages. */
 import type { RequestSpec } from '../../../domain/events/events.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatNames } from '../../text/lists.ts';

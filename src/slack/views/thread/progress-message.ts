@@ -36,7 +36,6 @@ function formatMigration(view: RequestView, index: number): string[] {
     return [`${icon} ${formatClusters(clusters)}`, ...steps, ...formatStalledStrategies(view, index)];
   }
 
-  // A request with only one migration keeps its steps after the end.
   const results = clusters.map((cluster) => formatResult(cluster, view));
   const isOnlyMigration = status.steps.length === 1;
   return isOnlyMigration ? [...results, ...steps] : results;

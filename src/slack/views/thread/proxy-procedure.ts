@@ -21,7 +21,9 @@ const TIMING: Readonly<Record<ProxySpec['order'], string>> = {
     'Do steps 1 to 3 in advance. Do the others in one quiet hour, after the clusters of its applications are migrated. If another request asks for its move-out, follow that request instead.',
 };
 
-/** Formats the procedure for all of a request's OBProxies. It depends only on the spec, so it never goes out of date. */
+/**
+ * Formats the procedure for all of a request's OBProxies. It depends only on the spec, so it never goes out of date.
+ */
 export function formatProxyProcedure(view: RequestView): Reply {
   const { status } = view;
   const { source } = status;

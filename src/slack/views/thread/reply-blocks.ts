@@ -14,7 +14,6 @@ export function renderReply(reply: Reply): MessageContent {
   const overflowHint = summaryId === undefined ? '' : `. Run \`/moveout history ${summaryId}\` for all.`;
   const sections = buildSections(text.split('\n'), { maxBlocks: MAX_MESSAGE_SECTIONS, overflowHint });
 
-  // The first block's ID carries the topic, so that a program can recognize the message.
   const blocks: MessageContent['blocks'] = sections.map((section, index) =>
     index === 0 && topic !== undefined ? { ...section, block_id: JSON.stringify(topic) } : section,
   );

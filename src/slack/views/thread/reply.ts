@@ -1,7 +1,6 @@
 import type { Problem } from '../../../domain/status/problem.ts';
 import type { RequestView } from '../../text/view-context.ts';
 
-/** A reply in a request's thread. */
 export interface Reply {
   /** In mrkdwn. */
   readonly text: string;
@@ -19,8 +18,8 @@ export interface Reply {
 }
 
 /**
- * What a reply is about. It is sent as the ID of the first block, so that a program can recognize the message
- * whatever its wording. Numbers other than `seq` are migration indexes.
+ * What a reply is about. It is sent as the ID of the first block, so that a program can recognize the message whatever
+ * its wording.
  */
 export type ReplyTopic =
   /** Reports the event with this sequence number. */
