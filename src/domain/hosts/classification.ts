@@ -1,4 +1,3 @@
-/** Decides for each host whether it may be deleted from the source OCP's inventory. */
 import { uniqBy } from 'es-toolkit';
 import {
   type ClusterIdentity,
@@ -26,7 +25,6 @@ export type HostDisposition =
   /** `unreadableOcps` names the OCPs that did not report what runs on the host. */
   | { readonly kind: 'unknown'; readonly unreadableOcps: readonly string[] };
 
-/** What a classification is based on. */
 export interface HostFacts {
   /** The cluster that moves out; `ocp` is the source. */
   readonly cluster: Omit<ClusterIdentity, 'id'>;
@@ -70,7 +68,8 @@ export function omitUnreadableThirdOcps(
 
 /** Lists everything that runs on a host besides the cluster that moves out, in the source or in another OCP. */
 function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts): HostUser[] {
-  // Another OCP may list the migrating cluster itself, for example as a stale record, which is no other use of the host.
+  // Another OCP may list the migrating cluster itself, for example as a stale record, which is no other use of the
+  // host.
   const toUsers = (ocp: string, services: readonly Service[]) =>
     listOtherServices({ services }, cluster)
       .filter(({ type }) => type !== UNREPORTED_SERVICES.type)
@@ -101,11 +100,11 @@ function listServicesAt(address: string, listing: OcpListing): Service[] {
 function listUnreadableOcps({ services }: ClassifiableHost, { cluster, listings }: HostFacts): string[] {
   const ocpNames: string[] = [];
 
-  // The source (`cluster.ocp`) must report the host's services. If it has not, the list holds a placeholder.
+  // The source must report the host's services.
   if (services.some(({ type }) => type === UNREPORTED_SERVICES.type)) ocpNames.push(cluster.ocp);
 
-  // Every other OCP must respond, and give the address of each host that runs a cluster. A host without one has the
-  // placeholder `UNREPORTED_ADDRESS`, and might be this host.
+  // Every other OCP must respond, and give the address of each host that runs a cluster. A host without one might be
+  // this host.
   for (const listing of listings) {
     if (listing.ocp === cluster.ocp) continue;
     const isInconclusive =

@@ -5,7 +5,8 @@ import type { Failure } from '../failure/failure.ts';
 import type { HostDisposition } from './classification.ts';
 
 /**
- * Why a cluster's hosts no longer delay its takeover. Unless it is `overridden`, the source is read again before each attempt.
+ * Why a cluster's hosts no longer delay its takeover. Unless it is `overridden`, the source is read again before each
+ * attempt.
  * - `provisional`: an offline host is left. It may come back, so that read must succeed.
  * - `confirmed`: a read showed them gone. If the next read fails, that result stands: the source may be decommissioned.
  * - `overridden`: an operator has accepted that hosts may remain.
@@ -28,12 +29,11 @@ export interface HostDeletion {
   readonly wasInventoryUnreadable?: true | undefined;
 }
 
-/** The state before the first move-out. */
 export const NO_HOST_DELETION: HostDeletion = { retained: [], requests: [], cleared: {} };
 
 /** A host that was approved for deletion, and that the source still lists or may list. */
 export interface RemainingHost {
-  /** `name:obClusterId`. */
+  /** The cluster's key. */
   readonly cluster: string;
   readonly name: string;
   /** The source's ID for the host. */
@@ -64,17 +64,12 @@ export function isBlockingHost({ status, disposition }: RemainingHost): boolean 
 
 const MAX_DELETION_REPEATS = 3;
 
-/**
- * Whether Moveout must ask the source to delete a host, for the first time or again.
- *
- * @param isRepeatDue Whether a minute has passed since the last request.
- */
+/** Whether Moveout must ask the source to delete a host, for the first time or again. */
 export function needsDeletionRequest(
   host: RemainingHost,
   { requests }: HostDeletion,
   isRepeatDue = false,
 ): boolean {
-  // A host that is retained, or that may be in use, is never deleted.
   if (host.disposition.kind !== 'delete') return false;
 
   // Every host gets a first request, even an offline one. The source may fail to delete an offline host, so such a
@@ -89,7 +84,6 @@ export function needsDeletionRequest(
   return host.status === 'online' && isRepeatDue && earlierRequests.length <= MAX_DELETION_REPEATS;
 }
 
-/** Describes hosts as an event stores them when their deletion is requested. */
 export function toDeletionRequests(hosts: readonly RemainingHost[]): DeletionRequest[] {
   return hosts.map(({ cluster, name, status }) =>
     status === 'offline' ? { cluster, name, isOffline: true } : { cluster, name },

@@ -1,4 +1,3 @@
-/** Applies the host classification to the hosts whose deletion a request's approval covers. */
 import { uniq } from 'es-toolkit';
 import { getClusterKey, type InventoryHost, isOffline, UNREPORTED_ADDRESS } from '../cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
@@ -30,11 +29,9 @@ export function listRemainingHosts(
   for (const approved of listApprovedHosts(clusterSpec)) {
     const name = getUniqueHostName(migration, approved);
 
-    // Once a host is recorded as retained, it stays in the source, and is not looked at again.
     if (migration.hostDeletion.retained.includes(name)) continue;
 
-    // Without the inventory, or without the address of the entry that matches, the host may or may not be there. The
-    // OCP to blame for that is the source, `facts.cluster.ocp`.
+    // Without the inventory, or without the address of the entry that matches, the host may or may not be there.
     const listed = inventory?.find((candidate) => mayBeSameHost(candidate, approved));
     if (inventory === undefined || listed?.address === UNREPORTED_ADDRESS) {
       const disposition = { kind: 'unknown', unreadableOcps: [facts.cluster.ocp] } as const;
@@ -42,11 +39,9 @@ export function listRemainingHosts(
       continue;
     }
 
-    // A host that the source no longer lists has been deleted.
     if (listed === undefined) continue;
 
-    // The host is classified again, because it may have gained another service since the approval. `deleteIfOnline`
-    // marks an offline host that the requester left unchecked in the form. It may be deleted only if it is back online.
+    // The host is classified again, because it may have gained another service since the approval.
     const disposition = classifyHost({ ...listed, deleteIfOnline: approved.deleteIfOnline }, facts);
     remaining.push({ cluster, name, id: listed.id, status: toRemainingStatus(listed), disposition });
   }
@@ -59,8 +54,9 @@ function toRemainingStatus(host: InventoryHost): RemainingHost['status'] {
 }
 
 /**
- * Whether an entry of the inventory may be the approved host. The address alone does not tell, because hosts in two VPCs
- * can share one. So the ID must match too, as it does after a rename, or the name, as it does if the host was added again.
+ * Whether an entry of the inventory may be the approved host. The address alone does not tell, because hosts in two
+ * VPCs can share one. So the ID must match too, as it does after a rename, or the name, as it does if the host was
+ * added again.
  */
 function mayBeSameHost(listed: InventoryHost, approved: HostRef): boolean {
   const mayHaveSameAddress = listed.address === approved.address || listed.address === UNREPORTED_ADDRESS;

@@ -1,5 +1,3 @@
-/** The conditions that the transitions in `state-machine.ts` test. */
-
 import { uniq } from 'es-toolkit';
 import type { ClusterLocation } from '../events/events.ts';
 import { isBlockingHost, needsDeletionRequest, type RemainingHost } from '../hosts/deletion.ts';
@@ -17,7 +15,6 @@ export interface TransitionInput extends ClusterObservation {
   readonly migration: MigrationState;
 }
 
-/** The condition under which a transition applies. */
 export type Guard = (input: TransitionInput) => boolean;
 
 export function always(): boolean {
@@ -40,12 +37,10 @@ export function filterByLocation(
   return migration.clusters.filter((cluster) => locations[cluster] === location);
 }
 
-/** Creates a guard that holds if at least one of the migration's clusters was observed in a location. */
 export function hasClusterLocated(location: ClusterLocation): Guard {
   return (input) => filterByLocation(input, location).length > 0;
 }
 
-/** Creates a guard that holds if all of the migration's clusters were observed in a location. */
 export function areAllLocated(location: ClusterLocation): Guard {
   return (input) => filterByLocation(input, location).length === input.migration.clusters.length;
 }
@@ -80,7 +75,6 @@ export function isClusterBusy(input: TransitionInput): boolean {
   return input.busyState !== undefined;
 }
 
-/** Whether the backup strategies were recreated after the last operation. */
 export function areBackupsRecreated({ migration }: TransitionInput): boolean {
   return migration.areBackupsRecreated === true;
 }
@@ -109,8 +103,9 @@ export function hasPendingRecovery({ migration: { operation }, task }: Transitio
 }
 
 /**
- * Whether the migration still has a stall or a pending retry, although its task is at work again. That happens if someone
- * retries the failed task in the console. The table asks this only after it has ruled out a task that failed or ended.
+ * Whether the migration still has a stall or a pending retry, although its task is at work again. That happens if
+ * someone retries the failed task in the console. The table asks this only after it has ruled out a task that failed or
+ * ended.
  */
 export function isStallOrRetryObsolete({ migration, task }: TransitionInput): boolean {
   const { operation, stallReason } = migration;
@@ -147,17 +142,14 @@ export function listReappearedClusters(input: TransitionInput): string[] {
   return uniq(clusters).filter((key) => cleared[key] === 'confirmed');
 }
 
-/** Whether the source lists a host again after it was seen gone. */
 export function hasReappearedHost(input: TransitionInput): boolean {
   return listReappearedClusters(input).length > 0;
 }
 
-/** Whether a remaining host now runs another service. */
 export function hasHostInUse(input: TransitionInput): boolean {
   return retainHostsInUse(getRemainingHosts(input)) !== undefined;
 }
 
-/** Lists the hosts that the source must still be asked to delete. */
 export function listHostsToRequest(input: TransitionInput): RemainingHost[] {
   const { migration, hosts } = input;
   return getRemainingHosts(input).filter((host) =>
@@ -213,8 +205,7 @@ export function isOperationUnobservable(input: TransitionInput): boolean {
     case 'none':
       return false;
     case 'sent':
-      // Either a task or the cluster list can show what has become of the call. `isListed` is `undefined` if the list
-      // leaves open whether the OCP has the cluster.
+      // Either a task or the cluster list can show what has become of the call.
       return task === undefined && isListed === undefined;
     case 'task':
       // OCP has started a task, so finding none means that it could be neither read nor inferred from the cluster

@@ -9,7 +9,6 @@ import {
 } from '../hosts/deletion.ts';
 import { listClustersForHostCheck, type MigrationState, mayHaveLeftSource } from './migration.ts';
 
-/** Applies an event to the progress of deleting the migration's hosts from the source. */
 export function foldHostDeletion(migration: MigrationState, event: MigrationEvent): HostDeletion {
   const { hostDeletion } = migration;
   switch (event.type) {
@@ -21,12 +20,10 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
     case 'hosts-retained':
       return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
     case 'operation-intended': {
-      // A takeover deletes no hosts.
       if (event.operation.kind !== 'move-out') return hostDeletion;
 
       // Deletion requests are counted, to limit how often they are repeated. The move-out itself deletes hosts, so it
-      // is the first request, and any from before a rollback are dropped. `hasOnlyTheseHosts` says that the source has
-      // no other hosts, so that an empty inventory will be plausible afterward.
+      // is the first request, and any from before a rollback are dropped.
       const { operation: intent, hostsToDelete = [], hasOnlyTheseHosts } = event;
       const withoutEarlierRequests = resetClusters(hostDeletion, [intent.cluster]);
       return addDeletionRequests(withoutEarlierRequests, { hosts: hostsToDelete, hasOnlyTheseHosts });
@@ -34,29 +31,20 @@ export function foldHostDeletion(migration: MigrationState, event: MigrationEven
     case 'host-deletion-requested':
       return addDeletionRequests(hostDeletion, event);
     case 'host-deletion-answered':
-      // An answer without a rejection means that the source has accepted the request.
       return { ...hostDeletion, rejection: event.rejection };
     case 'host-deletion-deferred':
       // The call was never sent, so the requests that were just appended for it are removed again.
       return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
     case 'stalled':
-      // Remember whether the stall could only say that the inventory was unreadable. Unlike other stalls on the hosts,
-      // it is stored again once the inventory can be read, so that it names the hosts that remain.
       if (event.reason !== 'hosts-not-deleted') return hostDeletion;
       return { ...hostDeletion, wasInventoryUnreadable: event.isInventoryUnreadable };
     case 'hosts-deleted':
-      // The takeover may go ahead. That is provisional if an offline host is left, which must still be deleted if it
-      // comes back online before the takeover.
       return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
     case 'hosts-reappeared':
-      // The hosts were seen gone, but the source has since listed one of them, or the whole cluster. The takeover
-      // therefore waits until they are seen gone again.
       return revokeClearance(hostDeletion, event.clusters);
     case 'recovery-chosen':
-      // Some decisions let the takeover go ahead whether or not the hosts are gone.
       return clearClusters(hostDeletion, listOverriddenClusters(migration, event), 'overridden');
 
-    // The other events say nothing about the hosts.
     case 'scheduled':
     case 'proxy-move-out-requested':
     case 'proxies-left':
@@ -88,16 +76,12 @@ function listOverriddenClusters(
 ): string[] {
   const { operation, hostDeletion } = migration;
 
-  // A takeover normally waits until the source confirms that the hosts are gone. `isOcpAbandoned` means that the
-  // operator goes on without the unreachable OCP of the open operation. If that is the source, the confirmation cannot
-  // come for the operation's cluster.
+  // An abandoned source cannot confirm that the hosts of the operation's cluster are gone.
   if (operation.kind !== 'none') {
     const abandonsSource = isOcpAbandoned && operation.intent.role === 'source';
     return abandonsSource ? [operation.intent.cluster] : [];
   }
 
-  // Take Over Anyway is offered for a stall on the hosts, when no operation is open. It ends the wait for every cluster
-  // that has moved out, and whose hosts were not seen gone.
   if (action !== 'take-over-anyway') return [];
   return listClustersForHostCheck(migration).filter((key) => hostDeletion.cleared[key] !== 'confirmed');
 }

@@ -1,5 +1,3 @@
-/** Applies events to the state of a migration. */
-
 import { omit } from 'es-toolkit';
 import type {
   ClusterLocation,
@@ -48,7 +46,6 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'ended':
       return { ...unstalled, outcome: event.outcome };
 
-    // A move-out or takeover normally takes these four steps.
     case 'operation-intended':
       // A move-out deletes the backup strategies, so any that were recreated earlier must be recreated again. The same
       // reset is harmless for a takeover, because strategies are recreated only after the last one.
@@ -69,28 +66,23 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       return { ...unstalled, operation: NO_OPERATION, knownLocations };
     }
 
-    // These events say that a call had no effect.
     case 'operation-deferred':
-      // The call was never sent. If it was an operator's choice for a failed task, the task stays open and that
-      // choice is pending again. Otherwise, it was the move-out or takeover itself, whose intent is withdrawn.
+      // If the call was an operator's choice for a failed task, that choice is pending again. Otherwise, it was the
+      // move-out or takeover itself, whose intent is withdrawn.
       if (operation.kind === 'task' && event.pendingAction !== undefined) {
         return { ...unstalled, operation: setPendingAction(operation, event.pendingAction, event.skip) };
       }
       return { ...unstalled, operation: NO_OPERATION };
     case 'operation-rejected':
-      // OCP has refused the move-out or takeover, so there is no task to follow, and the migration stalls.
       return { ...unstalled, operation: NO_OPERATION, stallReason: 'rejected' };
     case 'operation-rolled-back':
-      // The operation was undone or aborted, or another OCP has taken the cluster over instead.
       return foldRolledBackOperation(unstalled, event.location);
 
-    // Stalls, and the recovery from them.
     case 'stalled':
       return foldStall(migration, event);
     case 'stall-cleared':
-      // An operator's choice for a failed task stays pending until it is sent. If the stall ends by itself first, a
-      // pending retry is withdrawn: it answered that failure, and a later one needs a new decision. A pending rollback
-      // stays, because the operator wants the task undone whether or not it fails again.
+      // A pending retry answered the failure that has just ended, and a later one needs a new decision. A pending
+      // rollback stays, because the operator wants the task undone whether or not it fails again.
       return { ...unstalled, operation: dropPendingAction(operation, 'retry') };
     case 'recovery-chosen':
       return foldRecoveryDecision(migration, event);
@@ -101,7 +93,6 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       }
       return { ...unstalled, operation: dropPendingAction(operation, operation.pendingAction) };
     case 'hosts-deleted':
-      // The hosts no longer hold the migration up, which ends a stall on them.
       return unstalled;
 
     // The remaining events do not end a stall.
@@ -143,7 +134,6 @@ function foldStall(
   return { ...migration, operation, stallReason: reason, knownLocations };
 }
 
-/** Returns where a confirmed operation leaves its cluster. */
 function getLocationAfter(
   { kind, role, cluster }: Operation,
   { knownLocations }: MigrationState,
@@ -157,7 +147,7 @@ function getLocationAfter(
   return before === 'target' || before === 'other' ? before : 'none';
 }
 
-/** Notes what OCP must be asked to do with a failed task. `skip` has the IDs of the subtasks to skip. */
+/** Notes what OCP must be asked to do with a failed task. */
 function setPendingAction(
   operation: TaskOperation,
   pendingAction: 'retry' | 'roll-back',
@@ -199,13 +189,14 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
   return { ...withoutOperation, stallReason: isSuperseded ? 'moved-externally' : 'task-rolled-back' };
 }
 
-/** Applies an operator's recovery action. It ends the stall, may change the destination, and settles the open operation. */
+/**
+ * Applies an operator's recovery action. It ends the stall, may change the destination, and settles the open operation.
+ */
 function foldRecoveryDecision(migration: MigrationState, event: RecoveryChosenEvent): MigrationState {
   const { action, clusters, waivedOcps, isOcpAbandoned } = event;
   const { operation } = migration;
 
-  // The migration goes on from the locations and the order of `clusters` that were observed at the click. A sighting
-  // makes the takeover wait for an OCP, so those of the OCPs that the operator has waived are dropped.
+  // A sighting makes the takeover wait for an OCP, so those of the waived OCPs are dropped.
   const destination = getRecoveryDestination(migration, action);
   const knownLocations = mergeObservedLocations(migration, event.locations);
   const sightings = migration.sightings?.filter((sighting) => !waivedOcps?.includes(sighting.ocp));
@@ -218,9 +209,8 @@ function foldRecoveryDecision(migration: MigrationState, event: RecoveryChosenEv
     waivedOcps,
   };
 
-  // `isOcpAbandoned` means that the operator goes on without the unreachable OCP of the open operation. The operation
-  // is then closed. If OCP hz dies during the move-out of `payments`, for example, the cluster counts as unmanaged, so
-  // that OCP sh can take it over. The destination cannot be abandoned, because the cluster is to end up in that OCP.
+  // The cluster of an abandoned operation counts as unmanaged, so that the other OCP can take it over. The destination
+  // cannot be abandoned, because the cluster is to end up in that OCP.
   if (operation.kind !== 'none' && isOcpAbandoned && operation.intent.role !== destination) {
     return {
       ...next,
@@ -259,14 +249,11 @@ function getOperationAfterDecision(
 ): OperationState {
   const { operation, stallReason } = migration;
 
-  // Without an open operation, `operation` may still have the mark `isResend` from an earlier decision, which says that
-  // a move-out is to be sent again. A new destination drops the mark, because the next operation is then a different
-  // one.
+  // A new destination drops an earlier `isResend`, because the next operation is then a different one.
   const isSameDestination = destination === migration.destination;
   if (operation.kind === 'none') return isSameDestination ? operation : NO_OPERATION;
 
-  // The OCP has a task, which must finish or be undone before anything else is sent. It is undone if the operator
-  // chose Roll Back, or if it leads away from the destination. `skip` has the subtasks that a retry is to skip.
+  // The OCP has a task, which must finish or be undone before anything else is sent.
   if (operation.kind === 'task') {
     const isTaskWanted = action !== 'roll-back' && leadsToDestination(destination, operation.intent);
     if (!isTaskWanted) return setPendingAction(operation, 'roll-back', skip);

@@ -1,5 +1,3 @@
-/** A migration (one cluster, or a primary with its standbys), its state, and queries about it. */
-
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type {
@@ -45,10 +43,7 @@ export type TaskOperation = Extract<OperationState, { kind: 'task' }>;
 
 /** Everything that the state machine needs to know about a migration. It is folded from events. */
 export interface MigrationState {
-  /**
-   * Cluster keys (`name:obClusterId`), standbys first. They move out in this order and are taken over in
-   * reverse.
-   */
+  /** Cluster keys, standbys first. They move out in this order and are taken over in reverse. */
   readonly clusters: readonly string[];
   /** `none` if the request only moves the clusters out. */
   readonly approvedDestination: 'target' | 'none';
@@ -79,7 +74,6 @@ export interface Migration extends MigrationState {
   readonly history: MigrationHistory;
 }
 
-/** Creates the initial state of a migration, with all clusters in the source. */
 export function createMigrationState(
   clusters: readonly string[],
   approvedDestination: MigrationState['approvedDestination'],
@@ -106,8 +100,7 @@ export function mayHaveLeftSource({
   // them.
   if (stallReason === 'managed-twice') return true;
 
-  // An OCP may be moving a cluster right now. A move-out that an operator has asked to send again counts too. The
-  // migration would otherwise be pending again, and a pause or a cancellation would keep the call from being sent.
+  // A resend counts too, or a pause or a cancellation would keep the call from being sent.
   if (operation.kind !== 'none' || operation.isResend === true) return true;
 
   // A rollback counts as having left until it ends. Once its clusters are back, it would otherwise look like a
@@ -121,7 +114,6 @@ export function isEveryClusterIn(role: OcpRole, locations: ClusterLocations): bo
   return Object.values(locations).every((location) => location === role);
 }
 
-/** Whether the migration has no outcome yet. */
 export function isUnfinished({ outcome }: MigrationState): boolean {
   return outcome === undefined;
 }
@@ -173,8 +165,7 @@ export function listClustersForHostCheck(migration: MigrationState): string[] {
   const isStalledOtherwise = stallReason !== undefined && stallReason !== 'hosts-not-deleted';
   if (operation.kind !== 'none' || isStalledOtherwise) return [];
 
-  // A host may reappear in the source, so even a cleared cluster is checked before each attempt at its takeover. Only
-  // `overridden` ends that: an operator has accepted that hosts may remain.
+  // A host may reappear in the source, so even a cleared cluster is checked before each attempt at its takeover.
   const movedOut = clusters.filter((key) => knownLocations[key] === 'none');
   if (destination === 'target') return movedOut.filter((key) => hostDeletion.cleared[key] !== 'overridden');
 
@@ -207,7 +198,6 @@ export function getRecoveryDestination(
 export function findCompetingOcp(migration: MigrationState, action: ActionKind): OcpRole | undefined {
   const { operation, stallReason } = migration;
 
-  // Only a stalled or blocked migration has recovery actions.
   if (stallReason === undefined) return undefined;
 
   // Rolling forward has the target take the cluster over, even during an unfinished move-out, so the source may still
@@ -225,7 +215,6 @@ export function findCompetingOcp(migration: MigrationState, action: ActionKind):
   const isMovingOut = isOperationUnfinished && operation.intent.kind === 'move-out';
   if (isMovingOut && !choosesDestination(action)) return undefined;
 
-  // The destination will take the cluster over, so the other OCP competes.
   return destination === 'source' ? 'target' : 'source';
 }
 
@@ -251,7 +240,6 @@ export function awaitsFirstOwnMoveOut({
   return !history.hasMovedOut && Object.values(knownLocations).includes('source');
 }
 
-/** Lists the specs of the clusters whose last recorded location is the source. */
 export function listSpecsInSource({ clusterSpecs, knownLocations }: Migration): readonly ClusterSpec[] {
   return clusterSpecs.filter((clusterSpec) => knownLocations[getClusterKey(clusterSpec)] === 'source');
 }

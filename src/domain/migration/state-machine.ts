@@ -95,12 +95,11 @@ export const TRANSITIONS: readonly Transition[] = [
     stallIfLasting('unreachable'),
   ],
 
-  // The intent is stored, but Moveout does not know yet whether OCP has accepted the call.
   ['sent', 'the OCP has a task for the operation', hasTask(), attachTask],
   ['sent', 'the cluster list shows the result of the operation', isOperationReflected, storeSuccess],
   ['sent', 'the OCP responds but shows no trace of the operation', always, stallIfLasting('outcome-unknown')],
 
-  // OCP has started a task. While that simply runs, no transition applies, and the migration waits.
+  // While a task simply runs, no transition applies, and the migration waits.
   ['task', 'the task has succeeded', hasTask('succeeded'), storeSuccess],
   ['task', 'the task was rolled back or aborted', hasTask('rolled-back'), abandonOperation],
   [
@@ -112,7 +111,6 @@ export const TRANSITIONS: readonly Transition[] = [
   ['task', 'the task has failed', hasTask('failed'), stallOnTask],
   ['task', 'someone has retried the task in the console', isStallOrRetryObsolete, clearStall],
 
-  // The task has succeeded, and the cluster list must confirm that.
   [
     'succeeded',
     'the cluster list does not show the result yet',
@@ -210,7 +208,6 @@ export function decideNextStep(
 ): NextStep & { readonly transition?: string } {
   if (migration.outcome !== undefined) return { kind: 'wait' };
 
-  // The table is in order of priority, so the first transition that fits the operation and the observation is taken.
   const input = { ...observation, migration };
   for (const [operationState, condition, guard, effect] of transitions) {
     const fitsOperation = operationState === 'any' || operationState === migration.operation.kind;

@@ -9,7 +9,9 @@ import type { Migration, MigrationState } from './migration.ts';
 import { isPending } from './migration.ts';
 
 const MAX_IDLE_MS = 2 * 60_000;
-/** Lets a stall that is due at the same time come first, and gives Moveout time to continue after a restart or a stall. */
+/**
+ * Lets a stall that is due at the same time come first, and gives Moveout time to continue after a restart or a stall.
+ */
 const GRACE_MS = 15_000;
 
 /**
@@ -29,8 +31,6 @@ export function isUnderControl(
   migration: MigrationState,
   { task, hosts, locations, areAllInSource }: ClusterObservation,
 ): boolean {
-  // The watchdog alerts if a cluster is unmanaged while nothing happens. Something is happening while a task runs or
-  // rolls back, or while the source is deleting one of the hosts that it must delete before the takeover.
   const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
   const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;
   if (isTaskRunning || isDeletingHost) return true;
@@ -39,7 +39,6 @@ export function isUnderControl(
   // migration that has not started is safe nevertheless, as long as the source lists all of its clusters.
   if (isPending(migration) && areAllInSource === true) return true;
 
-  // Nothing is happening, so every cluster must be known to be managed, no matter by which OCP.
   return migration.clusters.every((key) => {
     const location = locations[key] ?? 'unknown';
     return location !== 'none' && location !== 'unknown';
@@ -56,17 +55,14 @@ export function findIdleSince(
   { locations, watchedSince, underControlAt }: WatchdogObservation,
   now: Date,
 ): string | undefined {
-  // There is nothing to alert about unless a cluster may be unmanaged, and this process has noted since when.
   if (watchedSince === undefined || !isWatched(migration, locations)) return undefined;
 
   // `watchedSince` starts over after a restart or a stall, and the migration then first gets a moment to continue.
   const getAgeMs = (time: string) => now.getTime() - Date.parse(time);
   if (getAgeMs(watchedSince) < GRACE_MS) return undefined;
 
-  // The idle time counts from the last progress that this process has seen, `underControlAt`. If it has seen none, as
-  // after a restart, it counts from the earlier of `watchedSince` and the last progress in the events, `progressAt`. An
-  // event has the time at which it was stored: if a task succeeded while Moveout was down, its event is written after
-  // the restart, and counting from then would postpone the alert.
+  // After a restart, the idle time counts from the earlier of `watchedSince` and `progressAt`. If a task succeeded
+  // while Moveout was down, its event is stored after the restart, and counting from then would postpone the alert.
   const { progressAt, decidedAt } = migration.history;
   const hasEarlierProgress = progressAt !== undefined && progressAt < watchedSince;
   let idleSince = underControlAt ?? (hasEarlierProgress ? progressAt : watchedSince);

@@ -18,7 +18,9 @@ export interface TakeoverParams {
   readonly newHosts?: Readonly<{ credentialId: number; typeId: number; sshPort: number }> | undefined;
 }
 
-/** What Moveout concludes from the prechecks of a cluster: the parameters for its takeover, or why it is not possible. */
+/**
+ * What Moveout concludes from the prechecks of a cluster: the parameters for its takeover, or why it is not possible.
+ */
 export type PrecheckOutcome =
   | ({ readonly kind: 'passed'; readonly params: TakeoverParams } & Pick<PrecheckResult, 'conflicts'>)
   | FailedCheck;
@@ -135,12 +137,11 @@ export function findPrecheckFailure(
 
   if (valid) return undefined;
 
-  // A refusal passes if all of its objections are tolerated. One that gives no reason does not.
+  // A refusal that gives no reason does not pass.
   const remaining = objections.filter((objection) => !isTolerated(objection, clusterSpec, stage));
   if (objections.length > 0 && remaining.length === 0) return undefined;
 
-  // The failure has the kind of the first remaining objection, and quotes OCP's words for all of them. The two flags
-  // add advice to its message: to start a stopped cluster, which cannot respond, and to correct a host's IDC or region.
+  // The two flags add advice to the message: to start a stopped cluster, and to correct a host's IDC or region.
   const isStopped = clusterSpec.status === 'STOPPED';
   const hasIdcMismatch = remaining.some(({ kind }) => kind === 'idc-mismatch');
   const quotation = remaining.flatMap(({ detail }) => detail ?? []).join(' ');
@@ -206,9 +207,8 @@ export function explainStaleRecord(
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
 
-  // A move-out or an unfinished takeover can leave a record behind. With any other status, OCP manages the cluster. A
-  // key is a name and an OceanBase ID, but OCP may not report that ID, as after a move-out. `mayHaveKey` then goes by
-  // the name alone. That is enough here, because the precheck has failed either way, and only its explanation changes.
+  // A move-out or an unfinished takeover can leave a record behind. OCP may not report its OceanBase ID, but a match by
+  // name is enough here, because the precheck has failed either way, and only its explanation changes.
   const key = getClusterKey(clusterSpec);
   const record = entries.find(
     (entry) => mayHaveKey(entry, key) && (isMovedOut(entry) || entry.status === 'TAKINGOVER'),

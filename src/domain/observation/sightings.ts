@@ -19,7 +19,7 @@ export interface PresenceReport {
   readonly ocp: string;
   /** Absent for a third OCP, which is neither the source nor the target. */
   readonly role?: OcpRole;
-  /** The cluster key, `name:obClusterId`. */
+  /** The cluster's key. */
   readonly key: string;
   readonly presence: Presence;
 }
@@ -37,21 +37,18 @@ export function updateSightings(
   // An OCP that is the cluster's recorded location must respond anyway, so any sighting of it is dropped.
   if (role !== undefined && migration.knownLocations[key] === role) return otherSightings;
 
-  // The read matters only if this OCP could get in the way of another OCP's takeover. The source counts while the
-  // cluster awaits a takeover by the target, and the other way around in a rollback. A third OCP counts whenever a
+  // The read matters only if this OCP could get in the way of another OCP's takeover. A third OCP counts whenever a
   // takeover is planned, because even a move-out that is still running is soon followed by the takeover.
   const isThirdOcp = role === undefined;
   const isTakeoverPlanned = migration.destination !== 'none';
   const canInterfere = (isThirdOcp && isTakeoverPlanned) || isAwaitingTakeoverElsewhere(migration, report);
   if (!canInterfere) return sightings;
 
-  // Begin a sighting, unless this OCP already has one.
   if (isSighting(migration, report)) {
     return existingSighting === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
   }
 
-  // Only a clear no ends a sighting: the OCP is known not to manage the cluster (`undefined` would be unknown), and has
-  // no unfinished takeover of it either. An empty list is no clear no, because an OCP that is restarting returns one
+  // Only a clear no ends a sighting. An empty list is no clear no, because an OCP that is restarting returns one
   // although it has the cluster.
   const isClearlyGone =
     isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
@@ -63,14 +60,11 @@ function isSighting(
   { history, waivedOcps }: Migration,
   { ocp, role, key, presence }: PresenceReport,
 ): boolean {
-  // A sighting needs some sign of the cluster, so a failed read is not enough (`mayHaveCluster` is then false). Nor is
-  // the very entry that Moveout's move-out has removed, whose ID is in `removedIds`: a new takeover would have assigned
-  // another ID, so that list is merely out of date.
+  // A list with the very entry that Moveout's move-out has removed is merely out of date.
   const isRemovedEntry =
     role === 'source' && presence.entry !== undefined && presence.entry.id === history.removedIds[key];
   if (!mayHaveCluster(presence) || isRemovedEntry) return false;
 
-  // An OCP that manages the cluster or is taking it over right now always counts.
   const isTakingOver = presence.kind === 'arriving' && presence.task.state === 'running';
   if (isManaging(presence) || isTakingOver) return true;
 
@@ -95,10 +89,9 @@ export function isSightingUnresolved(
   if (isManaging(presence)) return false;
 
   // A takeover in the source or the target needs no wait here, because the transition table follows its task. It does
-  // not follow a task in a third OCP (which has no `role`), so there the sighting must hold up the takeover.
+  // not follow a task in a third OCP, so there the sighting must hold up the takeover.
   if (presence.kind === 'arriving' && role !== undefined) return false;
 
-  // A clear no would have ended the sighting, so one that is still there is unresolved.
   return findSighting(sightings, report) !== undefined;
 }
 
@@ -107,7 +100,6 @@ function isAwaitingTakeoverElsewhere(
   { operation, destination, knownLocations }: MigrationState,
   { role, key }: PresenceReport,
 ): boolean {
-  // A cluster that was last seen in a third OCP (`other`) has not reached its destination either.
   const location = knownLocations[key];
   const awaitsTakeover = destination !== 'none' && (location === 'none' || location === 'other');
   return awaitsTakeover && operation.kind === 'none' && role !== destination;

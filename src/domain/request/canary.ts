@@ -1,7 +1,3 @@
-/**
- * The canary: the first migration of a request, after which the request pauses so that someone can check it.
- */
-
 import type { RequestSpec } from '../events/events.ts';
 import type { MigrationState } from '../migration/migration.ts';
 import { hasSucceeded } from '../migration/migration.ts';

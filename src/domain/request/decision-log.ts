@@ -45,35 +45,28 @@ export function toDecision(
   const { action, actor: by, at } = event;
   if (action === undefined) return undefined;
 
-  // The request does not have the event yet, so the event gets the next sequence number.
   const entry = { action, seq: request.seq + 1, by, at };
 
-  // Closing follow-ups concerns the clusters that they name. The follow-up of an OBProxy names none.
   if (event.type === 'follow-ups-closed') {
     const { followUps, reason } = event;
     const clusters = followUps.map(({ cluster }) => cluster).filter((cluster) => cluster !== undefined);
     return { ...entry, clusters: uniq(clusters), followUps, detail: reason };
   }
 
-  // Any other action concerns the clusters of one migration, or else those of the whole request.
   const migration = 'migrationIndex' in event ? request.migrations[event.migrationIndex] : undefined;
   const clusters = migration?.clusters ?? request.migrations.flatMap((candidate) => candidate.clusters);
 
-  // An override's event does not say what the operator has accepted, so that is taken from the stall: the names of the
-  // skipped subtasks, the hosts that Take Over Anyway leaves behind, or the missing strategies.
+  // An override's event does not say what the operator has accepted, so that is taken from the stall.
   const stall = migration?.history.stall;
   const decision: Decision = {
     ...entry,
     clusters,
-    // Reject closes the request with a reason.
     detail: event.type === 'terminated' ? event.reason : undefined,
     skipped: listSkippedSubtasks(event, stall?.task?.subtasks ?? []),
     waivedOcps: getWaivedOcps(event),
     remainingHosts: action === 'take-over-anyway' ? stall?.hosts : undefined,
   };
 
-  // `skip-backups` is Continue Without Backups. Its event has `coversRest` only if the operator has extended that
-  // choice to the remaining migrations.
   if (action !== 'skip-backups') return decision;
   return { ...decision, missingBackups: stall?.missingBackups, coversRest: 'coversRest' in event };
 }

@@ -1,5 +1,3 @@
-/** The passwords, encryption key, host settings and backup settings of a request. */
-
 import * as z from 'zod';
 import { backupStrategySchema } from '../backup/backup-strategy.ts';
 
@@ -11,7 +9,7 @@ const newHostSettingsSchema = z.object({
 export const secretsSchema = z.object({
   /** The key with which exported credentials are encrypted. */
   key: z.string().optional(),
-  /** Each account's passwords, by cluster key (`name:obClusterId`). */
+  /** Each account's passwords, by cluster key. */
   'root@sys': z.record(z.string(), z.string()).optional(),
   'proxyro@sys': z.record(z.string(), z.string()).optional(),
   /** The settings for hosts that an OCP must add during a takeover, by OCP name. */
@@ -33,7 +31,7 @@ export function mergeSecrets(stored: RequestSecrets, newer: RequestSecrets): Req
   };
 }
 
-/** The secrets that were sent to an OCP for the takeover of a cluster (`name:obClusterId`). */
+/** The secrets that were sent to an OCP for the takeover of a cluster. */
 export interface SentSecrets {
   readonly cluster: string;
   readonly ocp: string;

@@ -1,4 +1,3 @@
-/** Decides which migration of a request runs next, and when the others must wait. */
 import {
   isInProgress,
   isReadyToStart,
@@ -11,9 +10,7 @@ import {
 interface MigrationSequence {
   readonly migrations: readonly MigrationState[];
   readonly isApproved: boolean;
-  /** Set while the request is paused. */
   readonly paused?: object | undefined;
-  /** The indexes of the migrations for which Moveout last asked that OBProxies move out. */
   readonly currentGroup?: readonly number[];
 }
 
@@ -32,7 +29,6 @@ export function selectNextMigration({
   if (inProgress.some(({ stallReason }) => stallReason !== undefined)) return 'operator';
   if (inProgress.length > 0) return migrations.findIndex(isInProgress);
 
-  // Another migration starts only if one is left, and the request is approved and not paused.
   if (!migrations.some(isUnfinished)) return 'none';
   if (!isApproved) return 'approval';
   if (paused !== undefined) return 'resume';

@@ -1,5 +1,3 @@
-/** Determines what users must enter before a takeover, both in the form and for recovery actions. */
-
 import { uniq } from 'es-toolkit';
 import { type DatabaseAccount, databaseAccountSchema } from '../failure/database-account.ts';
 import type { Failure } from '../failure/failure.ts';
@@ -20,7 +18,7 @@ export interface HostOptions {
   readonly types: readonly NamedResource[];
 }
 
-/** What an OCP needs in order to take clusters over, and what a user must enter. Clusters are keys (`name:obClusterId`). */
+/** What an OCP needs in order to take clusters over, and what a user must enter. Clusters are named by their keys. */
 export interface TakeoverPrompts {
   readonly ocp: string;
   readonly hostOptions: Omit<HostOptions, 'known'>;
@@ -49,7 +47,7 @@ export interface PasswordPrompt {
 
 /** A cluster that an OCP cannot take over. */
 export interface ClusterRejection {
-  /** `name:obClusterId`. */
+  /** The cluster's key. */
   readonly cluster: string;
   readonly failure: Failure;
 }
@@ -72,7 +70,6 @@ export function coversPassword(
   return prompt.account === account && prompt.clusters.includes(cluster);
 }
 
-/** Lists the keys of the clusters for which any password is asked. */
 export function listPromptedClusters(prompts: readonly PasswordPrompt[]): string[] {
   return uniq(prompts.flatMap(({ clusters }) => clusters));
 }
@@ -96,22 +93,18 @@ export function splitPasswords(prompts: readonly PasswordPrompt[]): PasswordProm
  * All inputs are returned as optional. The caller makes one required if a password that the takeover needs is missing.
  */
 export function listRecoveryPasswords(clusters: readonly string[], stored: RequestSecrets): PasswordPrompt[] {
-  // `shared` has one input for each account (root@sys and proxyro@sys), which covers all clusters. If the modal has
-  // room, it is split so that each cluster has its own inputs.
   const shared = databaseAccountSchema.options.map((account) => ({ account, clusters, isRequired: false }));
   if (canSplitPasswords(shared)) return splitPasswords(shared);
 
-  // Otherwise, an account has at most one input, and what is typed there replaces the stored password of every cluster
-  // that the input covers. If some clusters have no stored password, it covers only those, so that the others keep
-  // theirs.
+  // What is typed into a shared input replaces the stored password of every cluster that it covers. If some clusters
+  // have no stored password, it covers only those, so that the others keep theirs.
   return shared.flatMap((prompt) => {
     const passwords = stored[prompt.account] ?? {};
     const clustersWithoutPassword = clusters.filter((key) => passwords[key] === undefined);
     if (clustersWithoutPassword.length > 0) return [{ ...prompt, clusters: clustersWithoutPassword }];
 
-    // Every cluster has a stored password. If they are all the same, one input can replace them. If they differ, there
-    // is no input. The request's form had no room for individual passwords either, so they came from the configured
-    // command that looks passwords up, and a retry runs that command again.
+    // One input cannot replace stored passwords that differ. The request's form had no room for individual passwords
+    // either, so they came from the configured command that looks passwords up, and a retry runs that command again.
     const areAllEqual = uniq(clusters.map((key) => passwords[key])).length === 1;
     return areAllEqual ? [prompt] : [];
   });
