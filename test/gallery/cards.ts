@@ -36,7 +36,6 @@ const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly ExampleName[]>> =
   large: ['awaiting-approval', 'running', 'problem-ocp-unreachable', 'completed-with-follow-ups'],
 };
 
-/** The samples of this area. */
 export const CARD_SAMPLES: readonly Sample[] = [
   ...listExamples().map(({ name, size, title, view }) => ({
     name: title,

@@ -205,7 +205,6 @@ const LISTINGS: OcpListing[] = [
   { kind: 'unreadable', ocp: 'sh', failure: { message: 'OCP sh did not respond.' } },
 ];
 
-/** The samples of this area. */
 export const COMMAND_SAMPLES: readonly Sample[] = [
   ...FOLLOW_UP_SAMPLES,
   ...nameSamples({

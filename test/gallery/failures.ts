@@ -101,7 +101,6 @@ function toSamples<Union extends { readonly code: string }>(
 
 const skip = (name: string, cause: FailureCause) => ({ id: 1, name, obClusterId: 1, reason: { cause } });
 
-/** The samples of failures, warnings and skipped clusters. */
 export const FAILURE_SAMPLES: readonly Sample[] = [
   ...toSamples<FailureCause>('cause', CAUSES, (cause) => formatFailure({ cause })),
   { name: "OCP's own words", content: formatFailure({ ocp, detail: 'Ask <!channel> about the cluster.' }) },

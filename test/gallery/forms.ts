@@ -246,7 +246,6 @@ const FIELD_VARIANTS = {
   ),
 };
 
-/** The samples of the form. */
 export const FORM_SAMPLES: readonly Sample[] = [
   ...Object.entries(MODALS).map(([name, { view }]) => ({ name, content: view })),
   ...Object.entries(FIELD_VARIANTS).map(([name, blocks]) => ({ name, content: { blocks } })),

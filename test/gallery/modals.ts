@@ -140,7 +140,6 @@ function listTaskSamples(): Sample[] {
   ];
 }
 
-/** The samples of this area. */
 export const MODAL_SAMPLES: readonly Sample[] = [
   ...listExamples()
     .flatMap((example) => [

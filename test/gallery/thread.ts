@@ -110,7 +110,6 @@ const pausedProxyWait = buildExample('obproxy-wait-paused').view;
 const { proxies } = pausedProxyWait.status;
 const { spec } = buildExample('running').request;
 
-/** The samples of the thread and of direct messages. */
 export const THREAD_SAMPLES: readonly Sample[] = [
   ...threads.flat(),
   ...listExamples()

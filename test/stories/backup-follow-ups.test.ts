@@ -1,17 +1,6 @@
 /**
- * The follow-ups about backups that only a user can confirm.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * `payments` has a backup strategy with an active schedule, and `logistics` has none. The target is V4.4.1.
- * Every cluster that leaves the source also gets a `credential-import` follow-up.
- * Stories begin at 23:59, and open follow-ups are reported at 09:00.
- *
- * `runAfterMigration` starts once `payments` has migrated. `runWithoutBackups` starts once `loyalty` has migrated, with
- * the follow-ups `backups-off` and `credential-import`. `giveStrategies` replaces all of the source's strategies with
- * one for each given scope of `payments`. `setUpBackups` creates the missing strategies in an OCP's console.
- * `isHealthy` is false while something pages. `restart` keeps Moveout down (a minute by default), and then lets it run
- * for a minute. `listMentions` has the replies that mention the requester.
+ * The follow-ups about backups that only a user can confirm. The target is V4.4.1. Stories begin at 23:59, and open
+ * follow-ups are reported at 09:00.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,12 +1,7 @@
 /**
- * Storages that the target already has, and records that only look like a strategy.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * In the cluster `orders`, only the tenant `orders` has a backup strategy.
- * BAK29023 means that the target has a storage with that name or path. Moveout can reuse one only by its ID, which it
- * looks for in the target's strategies.
- * `setUpBackups` creates the missing strategies in an OCP's console.
+ * Storages that the target already has, and records that only look like a strategy. In the cluster `orders`, only the
+ * tenant `orders` has a backup strategy. BAK29023 means that the target has a storage with that name or path. Moveout
+ * can reuse one only by its ID, which it looks for in the target's strategies.
  */
 
 import { describe, expect, it } from 'vitest';

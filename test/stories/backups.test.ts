@@ -1,16 +1,7 @@
 /**
- * A batch whose backups the target does not set up. Such a migration stalls as `backups-failed`, and the later ones wait.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * `payments` has one backup strategy, and `logistics` none. The target rejects the strategy of `loyalty`, whose storage
- * it cannot reach until `story.repair()`. Moveout waits five minutes for a strategy that is neither done nor failed.
- * Moveout cannot recreate one strategy of `billing`, which causes no stall, because the approvers were warned. A stall
- * pages.
- *
- * `setUpBackups` creates the missing strategies in an OCP's console. `isHealthy` is false while something pages.
- * `restart` keeps Moveout down (a minute by default), and then lets it run for a minute. `listMentions` has the replies
- * that mention the requester.
+ * A batch whose backups the target does not set up. Such a migration stalls as `backups-failed`, and the later ones
+ * wait. Moveout waits five minutes for a strategy that is neither done nor failed. Moveout cannot recreate one strategy
+ * of `billing`, which causes no stall, because the approvers were warned.
  */
 
 import { describe, expect, it } from 'vitest';

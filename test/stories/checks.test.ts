@@ -1,21 +1,9 @@
 /**
  * When Moveout checks a cluster for follow-ups, and which results it believes.
  *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * A migrated `payments` has two routine follow-ups, `credential-import` and `backup-check`, and is checked while any is
- * open. A change for the worse counts only after a second read a minute later, or five if the OCP lists nothing.
- * `useConsole` acts on the first cluster that allows it. `isPermissive` lets two OCPs manage the same cluster.
- * Checks run hourly, and open follow-ups are reported at 09:00. An earlier cluster that turns out to be unmanaged is an
- * `unapproved-result`, which pauses its batch. `bj` is a third OCP.
- *
- * `runAfterMigration` starts once `payments` has migrated. `runWithoutBackups` starts once `loyalty` has migrated, with
- * the follow-ups `backups-off` and `credential-import`. `stallOnRejectedTakeover` requests a migration whose takeover
- * sh rejects. Afterward, sh works again, but the cluster stays unmanaged until someone acts. `skipBackups` waits for a
- * stall on backups, and continues without them. `confirmImportAndBackups` closes `credential-import`, `backup-check`
- * and `first-backup`. `setUpBackups` creates the missing strategies in an OCP's console. `fail-task` makes an OCP's
- * next task fail, until `story.repair()`. `restart` keeps Moveout down (a minute by default), and then lets it run for
- * a minute. `listMentions` has the replies that mention the requester.
+ * open. A change for the worse counts only after a second read a minute later, or five if the OCP lists nothing. Checks
+ * run hourly, and open follow-ups are reported at 09:00.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,16 +1,6 @@
 /**
- * Clicks on cards and alerts, and the confirmations that they open.
- *
- * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
- * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
- * the modal was accepted. `complete` does both.
- * `orders` is a primary (1002) with a standby (1003). A message's `ts` grows with time, and the card has the `ts` 0.
- * `trial.tryAction` takes an action without any Slack message, and `trial.clickCard` clicks the card as the approver.
- * `skipBackups` waits for a stall on backups, and continues without them. `setUpBackups` creates the missing strategies
- * in an OCP's console.
- * `trial.migrate` requests and approves `payments`, and waits until it has ended or stalled. A target that rejects the
- * takeover makes it stall, and the card then offers a rollback. OUTSIDER is not in the channel, and so is denied.
+ * Clicks on cards and alerts, and the confirmations that they open. `orders` is a primary (1002) with a standby (1003).
+ * A message's `ts` grows with time, and the card has the `ts` 0. OUTSIDER is not in the channel, and so is denied.
  */
 
 import { assert, describe, expect, it, vi } from 'vitest';

@@ -1,10 +1,6 @@
 /**
- * Clusters that leave before their OBProxy, while the source retains their addresses.
- *
- * Stories run in virtual time, and migrate `coupons` and `logistics` from OCP hz to OCP sh. One OBProxy serves both.
- * `waitAndExpect` waits four minutes, and compares each migration's state. `open` is waiting or running.
- *
- * The verdict says whether hz can be shut down. `one-cluster-left` means yes, except for its own metadata cluster.
+ * Clusters that leave before their OBProxy, while the source retains their addresses. These stories migrate `coupons`
+ * and `logistics` from OCP hz to OCP sh. One OBProxy serves both.
  */
 
 import { assert, describe, expect, it } from 'vitest';

@@ -1,13 +1,6 @@
 /**
- * What the subcommands and App Home find, and for whom.
- *
- * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
- * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * The source also has its metadata cluster, and `orders` is a primary (1002) with a standby (1003).
- * `request` submits and approves a request, which `startsInMinutes` keeps waiting. `slack.ask` types a subcommand, by
- * default as APPROVER, and returns the response as JSON.
- * `tryAction` takes an action on the newest request. `request` is for all of these clusters unless it names some, and
- * comes from REQUESTER. Only the form has the field `phrase`.
+ * What the subcommands and App Home find, and for whom. The source also has its metadata cluster, and `orders` is a
+ * primary (1002) with a standby (1003). Only the form has the field `phrase`.
  */
 
 import { WebAPIPlatformError } from '@slack/web-api';

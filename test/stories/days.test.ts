@@ -1,19 +1,7 @@
 /**
- * Follow-ups, second requests and archiving, over several days.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * They begin at 23:59. Open follow-ups are checked hourly, and reported at 09:00: routine ones (`credential-import` and
- * `backup-check`) to the requester, and others also to the approvers and the administrators. `payments` has a backup
- * strategy. `runWithoutBackups` starts once `loyalty` has migrated with `backups-off` and `credential-import`.
- * The verdict says whether hz can be shut down. `one-cluster-left` means yes, except for its own metadata cluster.
- *
- * `runAfterMigration` starts once `payments` has migrated. `stallOnRejectedTakeover` requests a migration whose
- * takeover sh rejects. Afterward, sh works again, but the cluster stays unmanaged until someone acts.
- * `confirmImportAndBackups` closes `credential-import`, `backup-check` and `first-backup`. `setUpBackups` creates the
- * missing strategies in an OCP's console. `fail-task` makes an OCP's next task fail, until `story.repair()`. `restart`
- * keeps Moveout down (a minute by default), and then lets it run for a minute. `listMentions` has the replies that
- * mention the requester.
+ * Follow-ups, second requests and archiving, over several days. Stories begin at 23:59. Open follow-ups are checked
+ * hourly, and reported at 09:00: routine ones (`credential-import` and `backup-check`) to the requester, and others
+ * also to the approvers and the administrators.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,12 +1,4 @@
-/**
- * Submissions, approvals and clicks that are repeated, late or simultaneous.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * `story.tryAction` submits an action, by default as APPROVER, and returns its denial or `undefined`. Approval closes
- * after an hour. `stallOnRejectedTakeover` leaves the cluster unmanaged, with a target that works again.
- * `listMentions` has the replies that mention the requester.
- */
+/** Submissions, approvals and clicks that are repeated, late or simultaneous. Approval closes after an hour. */
 
 import { describe, expect, it, vi } from 'vitest';
 import type { ActionKind } from '../../src/domain/events/events.ts';

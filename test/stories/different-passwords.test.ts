@@ -1,10 +1,9 @@
 /**
  * Requests for clusters that each have their own root@sys and proxyro@sys passwords.
  *
- * A trial drives the real Slack listeners in virtual time. OCP hz has the 21 clusters `shop10` to `shop30`, each with the
- * ID 1 and passwords such as `root-of-shop10`. A form has inputs for each of at most 20 clusters.
- * `fill` enters a password that is wrong for all of them. `submitModal` returns the reason for a rejection, or
- * `undefined`. Slack accepts errors at fields only within three seconds of a submission.
+ * OCP hz has the 21 clusters `shop10` to `shop30`, each with the ID 1 and passwords such as `root-of-shop10`. A form
+ * has inputs for each of at most 20 clusters. `fill` enters a password that is wrong for all of them. Slack accepts
+ * errors at fields only within three seconds of a submission.
  */
 
 import { describe, expect, it, vi } from 'vitest';

@@ -1,14 +1,10 @@
 /**
  * What `/moveout <clusters>` opens, and how the open form follows the user's choices.
  *
- * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
- * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
- * the modal was accepted. `complete` does both.
  * `orders` is a primary (1002) with a standby (1003). The metadata clusters are `ocp_meta` in hz and `metadb` in sh.
- * The third OCP, bj, has `search`. A modal expires an hour after its last update.
- * With one other OCP, that is the preselected target. With `hasThirdOcp`, the user must choose one. The target does not
- * know the three hosts of a cluster, so the form asks for an SSH credential and a host type.
+ * The third OCP, bj, has `search`. A modal expires an hour after its last update. With one other OCP, that is the
+ * preselected target. With `hasThirdOcp`, the user must choose one. The target does not know the three hosts of a
+ * cluster, so the form asks for an SSH credential and a host type.
  */
 
 import { describe, expect, it, vi } from 'vitest';

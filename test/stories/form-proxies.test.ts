@@ -1,14 +1,11 @@
 /**
  * How the request form plans around an OBProxy.
  *
- * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
- * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
- * the modal was accepted. `complete` does both.
- * In `inventory`, the OBProxy `odp` serves `c0`, `c2` and `c3`, but not `c1`. It runs on `c0-a1`, one of the three hosts
- * of `c0`. It must move out before its clusters (`proxy-first`) if the source is older than V4.3.5, or if a request with a
- * target includes `c0`. Otherwise, it moves last (`clusters-first`), and the source retains the clusters' addresses.
- * The form offers to add the other clusters of an OBProxy that moves first, so that it is out only once.
+ * In `inventory`, the OBProxy `odp` serves `c0`, `c2` and `c3`, but not `c1`. It runs on `c0-a1`, one of the three
+ * hosts of `c0`. It must move out before its clusters (`proxy-first`) if the source is older than V4.3.5, or if a
+ * request with a target includes `c0`. Otherwise, it moves last (`clusters-first`), and the source retains the
+ * clusters' addresses. The form offers to add the other clusters of an OBProxy that moves first, so that it is out only
+ * once.
  */
 
 import { describe, expect, it } from 'vitest';

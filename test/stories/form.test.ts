@@ -1,14 +1,7 @@
 /**
- * The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds.
- *
- * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
- * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
- * the modal was accepted. `complete` does both.
- * Five submissions with a wrong password within 15 minutes lock a user out.
- * `orders` is a primary (1002) with a standby (1003).
- * The target needs the proxyro password, which is optional in the form, so `fill` leaves it empty. `migrate` requests
- * and approves `payments`, and waits until it has ended or stalled.
+ * The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. Five
+ * submissions with a wrong password within 15 minutes lock a user out. `orders` is a primary (1002) with a standby
+ * (1003). The target needs the proxyro password, which is optional in the form, so `fill` leaves it empty.
  */
 
 import { assert, describe, expect, it, vi } from 'vitest';

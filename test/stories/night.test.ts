@@ -1,16 +1,6 @@
 /**
- * Slow OCPs, batches and requests that run side by side, within one night.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * They begin at 23:59 on November 2. The alert that a request waits for is repeated after 15 minutes, and then hourly.
- * `orders` is a primary with a standby, and `coupons` shares a host with `loyalty`. The target rejects the backup storage
- * of `loyalty` until `story.repair()`. `useConsole` acts on the first cluster that allows it.
- *
- * `fail-task` makes an OCP's next task fail, until `story.repair()`. `isPermissive` lets two OCPs manage the same
- * cluster. `ONE_OF_EACH` is a move-out and a takeover. `isHealthy` is false while something pages. `restart` keeps
- * Moveout down (a minute by default), and then lets it run for a minute. `listMentions` has the replies that mention
- * the requester.
+ * Slow OCPs, batches and requests that run side by side, within one night. Stories begin at 23:59 on November 2. The
+ * alert that a request waits for is repeated after 15 minutes, and then hourly.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,13 +1,7 @@
 /**
- * Each case is a plausible way in which a real OCP differs from the simulator. None may end in a dead end.
- *
- * A trial drives the real Slack listeners in virtual time. `migrate` requests and approves the migration of `payments`
- * from OCP hz to OCP sh, and `decide` clicks a button. Both return the status once the request has ended or needs someone.
- * `payments` has two backup strategies, one for the cluster and one for a tenant. The source is V4.3.5, and the target
- * V4.4.1. The target does not know the cluster's hosts, and needs a proxyro password. `variation.end` makes both OCPs
- * behave normally again. `complete` fills in and submits a form, and returns the reason for its rejection.
- *
- * The keys of `ocp` are patterns for the end of `<OCP> <method> <path>`. A trial fails if one of them has no effect.
+ * Each case is a plausible way in which a real OCP differs from the simulator. None may end in a dead end. `payments`
+ * has two backup strategies, one for the cluster and one for a tenant. The source is V4.3.5, and the target V4.4.1. The
+ * target does not know the cluster's hosts, and needs a proxyro password.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,11 +1,6 @@
 /**
- * Failures of the network, the storage and Moveout itself. None of them repeats an operation.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * `story.on` causes something as soon as the request has stored a milestone. `bj` is a third OCP.
- * An OCP that keeps failing stalls a migration after five minutes, or two while its cluster is unmanaged.
- * `listMentions` has the replies that mention the requester.
+ * Failures of the network, the storage and Moveout itself. None of them repeats an operation. An OCP that keeps failing
+ * stalls a migration after five minutes, or two while its cluster is unmanaged.
  */
 
 import { describe, expect, it, vi } from 'vitest';
@@ -127,7 +122,6 @@ describe('an OCP that does not respond', () => {
 
       const [hasCredential] = await Promise.all([hasSshCredential('sh'), fetchListings()]);
 
-      // `undefined` means unknown.
       expect(hasCredential).toBeUndefined();
       expect(now() - startedAt).toBeLessThan(6 * SECOND);
     }));

@@ -1,10 +1,6 @@
 /**
- * When a request can be paused. `pauses.long.test.ts` shows for how long a pause pages.
- *
- * Stories run in virtual time from 23:59, and migrate `coupons` and `logistics`, which have no backups, from hz to sh.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * A migrated cluster that turns out to be unmanaged is an unapproved result, which pages. A canary pauses its request.
- * `isHealthy` is false while something pages. `listMentions` has the replies that mention the requester.
+ * When a request can be paused. `pauses.long.test.ts` shows for how long a pause pages. These stories begin at 23:59,
+ * and migrate `coupons` and `logistics`, which have no backups, from hz to sh.
  */
 
 import { describe, expect, it } from 'vitest';

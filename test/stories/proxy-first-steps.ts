@@ -5,6 +5,7 @@ import { runStory, type StoryDriver, type StorySetup } from '../support/stories/
 import type { RequestSetup } from '../support/world/scenario.ts';
 import { addProxy, COUPONS, PROXY_NAME, TWO_CLUSTERS } from './proxy-steps.ts';
 
+/** `payments`, which is outside the group of the OBProxy, comes between its two clusters. */
 export const THREE_CLUSTERS: StorySetup = {
   clusters: ['coupons', 'payments', 'logistics'],
   sourceVersion: '4.3.3',

@@ -1,9 +1,8 @@
 /**
  * An OBProxy that a user must move out before its clusters, because it shares a host with one, or the source is V4.3.3.
  *
- * Stories run in virtual time from 23:59, and migrate `coupons` and `logistics` from OCP hz to OCP sh. They share the
- * OBProxy, and so form a group. `THREE_CLUSTERS` puts `payments`, which is outside that group, between them.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
+ * These stories begin at 23:59, and migrate `coupons` and `logistics` from OCP hz to OCP sh. They share the OBProxy,
+ * and so form a group.
  *
  * Moveout asks for the move-out once the whole group has passed its checks, and waits two hours for it. A blocked
  * migration is tried again every ten minutes, and also ends after two hours.

@@ -1,13 +1,6 @@
 /**
- * Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * `listOperations` has the writes that have reached an OCP, which excludes those that a variation has rejected. So after
- * `stallOnRejectedTakeover`, it has only the move-outs. `orders` is a primary with a standby, and `bj` a third OCP.
- * Moveout acts on a change in a console once it has lasted a minute.
- * `fail-task` makes an OCP's next task fail, until `story.repair()`. `listMentions` has the replies that mention the
- * requester.
+ * Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. Moveout acts on a change in a
+ * console once it has lasted a minute.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -153,7 +146,7 @@ describe('in a console', () => {
 
       await story.useConsole(ocp, 'takeover');
 
-      // `tryAction` returns the denial. Retry would take over a cluster that an OCP already manages.
+      // Retry would take over a cluster that an OCP already manages.
       expect(await story.tryAction('retry')).toBeDefined();
       await waitAndExpect(story, [state]);
       expect(story.listOperations()).toEqual(['hz moveOut']);

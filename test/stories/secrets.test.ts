@@ -1,14 +1,6 @@
 /**
- * When passwords are used, replaced and deleted. Every story also fails if a cluster's password reaches the log, Slack or
- * a file in plain text.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * A request's secrets are the SSH settings (`hosts`), the passwords of two accounts and the saved backup `strategies`.
- *
- * `stallOnRejectedTakeover` requests a migration whose takeover sh rejects. Afterward, sh works again, but the cluster
- * stays unmanaged until someone acts. `fail-task` makes an OCP's next task fail, until `story.repair()`. `restart`
- * keeps Moveout down (a minute by default), and then lets it run for a minute.
+ * When passwords are used, replaced and deleted. Every story also fails if a cluster's password reaches the log, Slack
+ * or a file in plain text.
  */
 
 import { describe, expect, it, vi } from 'vitest';

@@ -1,11 +1,6 @@
 /**
  * An OCP that is fast enough for a migration is also fast enough for checks, clicks and doctor. All of them wait 20
  * seconds for a read.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * `runAfterMigration` starts once `payments` has migrated. `stallOnRejectedTakeover` requests a migration whose
- * takeover sh rejects. Afterward, sh works again, but the cluster stays unmanaged until someone acts.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -56,7 +51,6 @@ describe('a target whose cluster list takes 12 seconds', () => {
       await story.closeFollowUps('credential-import');
       story.vary(SLOW_TARGET);
 
-      // A stray cluster is one that has left the source, and that no OCP or more than one lists.
       expect(await story.getEngine().assessOcp('hz')).toMatchObject({ strayClusters: [] });
     }));
 

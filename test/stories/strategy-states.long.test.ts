@@ -23,7 +23,7 @@ import {
   PAYMENTS_OWNER,
 } from './backup-steps.ts';
 
-/** Requests the migration, and returns before a strategy can get its second attempt. */
+/** Requests the migration, and returns before a strategy can be sent a second time. */
 async function reachFirstAttempt(story: StoryDriver): Promise<void> {
   await story.request();
   for (let polls = 0; polls < 40 && story.countWrites('backupStrategy') === 0; polls++) {
@@ -94,7 +94,7 @@ describe('a rejected strategy', () => {
       await story.sh.setUpBackups([{ ...PAYMENTS_OWNER, tenantName: 'ledger' }]);
       await waitAndExpect(story, ['backups-failed']);
       expect(listMissingBackups(story)).toMatchObject([{ scope: 'checkout' }, { scope: CLUSTER_SCOPE }]);
-      // Each of the two tenants has had its three attempts, and the fix causes no more.
+      // Each of the two tenants' strategies has been sent three times, and the fix causes no further send.
       expect(story.countWrites('backupStrategy')).toBe(2 * 3);
       expect(story.listMentions('all-clear')).toEqual([]);
     }));

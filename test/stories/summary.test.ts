@@ -1,11 +1,7 @@
 /**
- * A move-out deletes the backup strategies, so their settings must stay available in the request's summary.
- *
- * A trial drives the real Slack listeners in virtual time. Here, OCP hz moves clusters out without a target. By default
- * that is `payments`, whose backups go to a directory in `/obbackup/`. `slack.ask` returns the response to a subcommand.
- * The checklist is the thread's message about the follow-ups.
- * `buildBatchInventory` takes the numbers of clusters and of tenants in each. Every tenant backs up to a directory of
- * its own, such as `/obbackup/shop1/app1`.
+ * A move-out deletes the backup strategies, so their settings must stay available in the request's summary. OCP hz
+ * moves clusters out without a target. By default that is `payments`, whose backups go to a directory in `/obbackup/`.
+ * In a batch, every tenant backs up to a directory of its own, such as `/obbackup/shop1/app1`.
  */
 
 import { describe, expect, it } from 'vitest';

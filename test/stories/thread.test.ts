@@ -1,13 +1,6 @@
 /**
- * What reaches Slack when it rejects content, a step is slow, or Moveout restarts.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * An open alert is repeated after 15 minutes, and then hourly. A task's step alerts after 30 minutes.
- *
- * `stallOnRejectedTakeover` requests a migration whose takeover sh rejects. Afterward, sh works again, but the cluster
- * stays unmanaged until someone acts. `restart` keeps Moveout down (a minute by default), and then lets it run for a
- * minute. `listMentions` has the replies that mention the requester.
+ * What reaches Slack when it rejects content, a step is slow, or Moveout restarts. An open alert is repeated after 15
+ * minutes, and then hourly. A task's step alerts after 30 minutes.
  */
 
 import { describe, expect, it } from 'vitest';

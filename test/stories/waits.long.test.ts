@@ -1,14 +1,7 @@
 /**
- * Every wait for an OCP ends or alerts in time, even across a restart.
- *
- * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
- * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
- * A migration stalls after five minutes of failed calls, or two while its cluster is unmanaged. A precheck that hangs
- * first runs into its own limit of four and a half minutes.
- *
- * `stallOnRejectedTakeover` requests a migration whose takeover sh rejects. Afterward, sh works again, but the cluster
- * stays unmanaged until someone acts. `restart` keeps Moveout down (a minute by default), and then lets it run for a
- * minute. `listMentions` has the replies that mention the requester.
+ * Every wait for an OCP ends or alerts in time, even across a restart. A migration stalls after five minutes of failed
+ * calls, or two while its cluster is unmanaged. A precheck that hangs first runs into its own limit of four and a half
+ * minutes.
  */
 
 import { describe, expect, it } from 'vitest';

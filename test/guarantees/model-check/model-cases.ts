@@ -22,7 +22,10 @@ export interface ModelCase {
   readonly destination: 'target' | 'none';
   /** A number says how often that fault may occur. A role, such as `source`, says which OCP has it. */
   readonly faults: ModelFaults;
-  /** Every way in which the migration can end, in alphabetical order. The model has no Hand Off, and so no `handed-off`. */
+  /**
+   * Every way in which the migration can end, in alphabetical order. The model has no Hand Off, and so no `handed-off`.
+   * That action bypasses the state machine, and the simulation covers it.
+   */
   readonly outcomes: readonly MigrationOutcome[];
 }
 

@@ -1,20 +1,4 @@
-/**
- * The cases of the model check that are too slow for every day. Like those in `state-machine.test.ts`, they run the real
- * state machine through every order of OCP's results, an operator's recovery actions, and the `faults`. The invariants are
- * in `model.ts`: for example, no operation is sent twice, and no migration is stuck without an alert.
- *
- * A number in `faults` says how often that fault may occur, at any moment. In a console, someone moves a cluster out, takes
- * it over, or retries, aborts or rolls back a failed task. With `hasSlowDeletion`, the source may reject, delay or ignore
- * the deletion of a host. A "pair" is a primary with its standby.
- *
- * A case expects no violated invariant, more than 30 states (or the search has stopped early), and exactly its `outcomes`,
- * in alphabetical order. A migration can always end as `not-migrated` (it stays blocked and never starts), or as
- * `rolled-back` (by an operator). To these, `OUTCOMES_WITH_TARGET` adds the success `migrated`. `OUTCOMES_WITHOUT_TARGET`
- * adds `moved-out` instead, because Moveout then sends no takeover to a target.
- *
- * The fifth outcome, `handed-off`, never occurs, because the model's operator never clicks Hand Off. That is no recovery
- * action: it bypasses the state machine, and ends a running migration in any state. The simulation covers it.
- */
+/** The cases of the model check that are too slow for every day. `state-machine.test.ts` describes the check. */
 import { expect, it } from 'vitest';
 import { checkMigrationModel } from './model.ts';
 import {

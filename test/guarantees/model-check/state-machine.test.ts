@@ -3,16 +3,8 @@
  * lose, delay or fail each operation, and an operator may choose any recovery action that a stall offers, such as Retry
  * or Roll Back. A "pair" is a primary with its standby.
  *
- * The invariants are in `model.ts`. For example, no operation is sent twice, no migration is stuck without an alert, and
- * each can still end. The slow cases are in `state-machine.long.test.ts`.
- *
- * A case expects no violated invariant, more than 30 states (or the search has stopped early), and exactly its `outcomes`,
- * in alphabetical order. A migration can always end as `not-migrated` (it stays blocked and never starts), or as
- * `rolled-back` (by an operator). To these, `OUTCOMES_WITH_TARGET` adds the success `migrated`. `OUTCOMES_WITHOUT_TARGET`
- * adds `moved-out` instead, because Moveout then sends no takeover to a target.
- *
- * The fifth outcome, `handed-off`, never occurs, because the model's operator never clicks Hand Off. That is no recovery
- * action: it bypasses the state machine, and ends a running migration in any state. The simulation covers it.
+ * The invariants are in `model.ts`. For example, no operation is sent twice, no migration is stuck without an alert,
+ * and each can still end. The slow cases are in `state-machine.long.test.ts`.
  */
 import { expect, it } from 'vitest';
 import { checkMigrationModel } from './model.ts';

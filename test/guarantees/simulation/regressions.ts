@@ -2,9 +2,8 @@
  * Scenarios that new seeds have found, in their shrunken form. They are kept as steps, because a seed generates another
  * scenario whenever the generator or its situations change.
  *
- * They read like those in `situations.ts`: the cluster moves from OCP hz to OCP sh, bj is a third OCP, and each comment names
- * the invariant that fails unless Moveout does what it says. With `isPermissive`, an OCP takes over a cluster that another
- * one still has.
+ * They read like those in `situations.ts`: each comment names the invariant that fails unless Moveout does what it
+ * says.
  */
 import type { Scenario } from '../../support/world/scenario.ts';
 

@@ -44,7 +44,7 @@ export function testScenarios(scenarios: readonly [title: string, scenario: Scen
     const trace = isFailure(result) ? formatTrace(await simulate(scenario)) : undefined;
     expect(result.error, trace).toBeUndefined();
     expect(result.violations, trace).toEqual([]);
-    // A step counts once its time has come, even if it has no effect, such as a click that finds no button.
+    // A step without an effect, such as a click that finds no button, does not count.
     expect(result.stepCount, 'Every step must happen, or the run proves nothing.').toBe(
       scenario.steps.length,
     );

@@ -1,17 +1,13 @@
 /**
  * Scenarios that each put a rule to the test in their own way, and that random steps would hardly ever bring about.
  *
- * Clusters move from OCP hz to OCP sh, and bj is a third OCP. A step happens `on` a milestone of the migration, or `after`
- * some more seconds. `do` says what happens. For example, `{ do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck',
- * seconds: 40 }` makes sh refuse the connections of prechecks for 40 seconds, and `{ do: 'wait' }` keeps the operator away.
  * `test/support/world/scenario.ts` describes every setup, step and example cluster.
  *
- * When the faults have ended, a simulated operator follows Moveout's advice, and every migration must end. A scenario has
- * no assertions of its own. It passes if no invariant in `invariants/catalog.ts` was ever violated, and all of them apply
- * to every run. Its comment says what Moveout must do, and names in parentheses the invariant that guards it.
+ * When the faults have ended, a simulated operator follows Moveout's advice, and every migration must end. A scenario
+ * has no assertions of its own. It passes if no invariant in `invariants/catalog.ts` was ever violated, and all of them
+ * apply to every run. Its comment says what Moveout must do, and names in parentheses the invariant that guards it.
  *
- * Undisturbed, a request is approved after 10 seconds, a move-out takes 15, and a takeover 10. Of the example clusters,
- * payments has one backup strategy, coupons has none, and orders is a standby with its primary.
+ * Undisturbed, a request is approved after 10 seconds, a move-out takes 15, and a takeover 10.
  */
 import type { Scenario, Setup, Step } from '../../support/world/scenario.ts';
 
@@ -423,8 +419,8 @@ export const SITUATIONS = {
     ],
   },
 
-  // sh rejects all three attempts, so Moveout must stall and alert (`alertsAboutStall`). The operator's retry creates
-  // two strategies of billing. The third has a masked key, so it must stay a follow-up, and the next morning's reminder
+  // sh rejects all three sends, so Moveout must stall and alert (`alertsAboutStall`). The operator's retry creates two
+  // strategies of billing. The third has a masked key, so it must stay a follow-up, and the next morning's reminder
   // must mention the operators and administrators (`reportsWhatIsMissing`).
   'reports the backup strategies that the target rejects': {
     setup: { requests: [{ migrations: ['billing'] }] },

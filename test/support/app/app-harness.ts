@@ -52,7 +52,6 @@ const FAST_TIMEOUTS = {
   monitorCacheMs: 50,
 };
 
-/** How a test configures the bot and its simulators. */
 export interface AppHarnessOptions {
   /** Extra environment variables, such as `MOVEOUT_APPROVALS`. */
   readonly env?: Readonly<Record<string, string>>;

@@ -11,7 +11,6 @@ export type InjectedFault =
   /** Another action runs right before the call. */
   | { readonly kind: 'preceded'; readonly action: () => Promise<unknown> };
 
-/** A call to a port, as the fault injector recorded it. */
 export interface RecordedCall {
   /** Such as `ocp.moveOut`. */
   readonly name: string;
@@ -55,7 +54,6 @@ export function createFaultInjector() {
       const queued = pendingFaults.get(name) ?? [];
       pendingFaults.set(name, [...queued, ...Array<InjectedFault>(times).fill(fault)]);
     },
-    /** Discards all queued faults. */
     clear(): void {
       pendingFaults.clear();
     },

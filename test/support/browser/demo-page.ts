@@ -2,7 +2,6 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 
-/** The viewports that the page is tested at. */
 export const VIEWPORTS = {
   desktop: { width: 1_400, height: 800 },
   laptop: { width: 1_100, height: 640 },
@@ -28,7 +27,6 @@ export async function openDemoPage(
   return page;
 }
 
-/** Locates the OCP panel. */
 export function locatePanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Simulated OCPs' });
 }
@@ -46,7 +44,6 @@ export async function isInView(locator: Locator): Promise<boolean> {
   });
 }
 
-/** Whether an element has the keyboard focus. */
 export function hasFocus(locator: Locator): Promise<boolean> {
   return locator.evaluate((element) => element === element.ownerDocument.activeElement);
 }

@@ -8,7 +8,6 @@ import type { OcpConnection } from '../../../src/ocp/http/connection.ts';
 import { DEFAULT_HTTP_LIMITS, type OcpHttpLimits } from '../../../src/ocp/http/http-client.ts';
 import { OcpError } from '../../../src/ports/ocp-client.ts';
 
-/** Responds to one request to the stub server. */
 export type StubHandler = (response: ServerResponse, request: IncomingMessage) => unknown;
 
 /** A handler, the records of a list's only page, or the data of a successful response. */

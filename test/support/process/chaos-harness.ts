@@ -17,10 +17,8 @@ import { buildPatchedBot } from './source-patch.ts';
 const clock = { now: () => new Date() };
 const user = { username: 'admin', password: 'password-of-the-ocps' };
 
-/** The running environment of a chaos test. */
 export type ChaosHarness = Awaited<ReturnType<typeof startChaosHarness>>;
 
-/** How the bots of a chaos test run. */
 export interface ChaosHarnessOptions {
   /** Runs a leader and a standby on this database, instead of one bot on a directory. */
   readonly database?: DatabaseServer;

@@ -7,7 +7,6 @@ import { DEFAULT_APP_TIMEOUTS } from '../../../src/app/timeouts.ts';
 
 export { runShutdownHooks } from '../../../src/app/app.ts';
 
-/** Starts Moveout with short waits. */
 export function startMoveout(options: AppOptions) {
   return startWithOptions({
     ...options,

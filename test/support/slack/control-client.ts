@@ -44,7 +44,6 @@ export class SlackSimulatorControls {
     return (await this.#http.post<{ sockets: number }>('socket-refresh', { reason })).sockets;
   }
 
-  /** Discards all queued faults. */
   async clearFaults(): Promise<void> {
     await this.#http.post('clear-faults', {});
   }
@@ -83,7 +82,6 @@ export class SlackSimulatorControls {
     return owners.flatMap(({ actions }) => actions.map(({ id }) => id));
   }
 
-  /** Replaces the app's manifest. */
   async setManifest(text: string): Promise<void> {
     await this.#http.post('manifest', { text });
   }

@@ -101,7 +101,6 @@ export class ModalDriver {
     return this.waitFor(() => pattern.test(this.text()), waitOptions);
   }
 
-  /** Waits until the modal has the field. */
   waitForField(id: FieldId, waitOptions?: WaitOptions): Promise<this> {
     return this.waitFor(() => this.hasField(id), waitOptions);
   }
@@ -212,7 +211,6 @@ export class ModalDriver {
     return result;
   }
 
-  /** Clicks the close button. */
   close(): Promise<UserActionResult> {
     return this.#post('close', { view_id: this.#view.id });
   }

@@ -104,7 +104,6 @@ const UNUSUAL_GLOBAL_SETTINGS = [
   'sql_safe_updates = 1',
 ];
 
-/** A database server that was started for a test. */
 export type DatabaseServer = Awaited<ReturnType<typeof startDatabase>>;
 
 /** Starts a database server and waits until it accepts queries. */

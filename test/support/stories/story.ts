@@ -1,4 +1,7 @@
-/** Runs a script of ordinary use in the simulated world. Its hours and days pass in virtual time. */
+/**
+ * Runs a script of ordinary use in the simulated world. Its hours and days pass in virtual time. Stories begin at
+ * 23:59, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
+ */
 
 import { assert, expect } from 'vitest';
 import { assertNoStalledRequests } from '../../../src/app/health-checks.ts';
@@ -145,7 +148,10 @@ function createQueries({ bot, journal, network, ocps, storage }: World) {
       };
     },
     checkFollowUps: () => getEngine().checkFollowUps(),
-    /** Lists the writes about clusters, hosts and tasks that have been sent, such as `hz moveOut`. */
+    /**
+     * Lists the writes about clusters, hosts and tasks that have been sent, such as `hz moveOut`. Those that a
+     * variation has rejected are left out.
+     */
     listOperations: () =>
       journal
         .list('write')

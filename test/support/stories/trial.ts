@@ -158,7 +158,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
     clickCard,
     /** Clicks and confirms a button, and returns the status in which the request comes to rest. */
     decide,
-    /** Requests and approves the migration of `payments`. */
+    /** Requests and approves the migration of `payments`. Returns the status in which the request comes to rest. */
     async migrate() {
       assert.isUndefined(await complete(await openForm()));
       return decide('approve');

@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const DEFAULT_TIMEOUT_MS = 60_000;
 const FIRST_PAUSE_MS = 8;
 
-/** How long a test waits for a condition. */
 export interface WaitOptions {
   readonly timeoutMs?: number;
   readonly intervalMs?: number;

@@ -20,7 +20,6 @@ import {
 
 /** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names, half of them Chinese. */
 const SIZES = ['single', 'pair', 'batch', 'large'] as const;
-/** One of {@link SIZES}. */
 export type Size = (typeof SIZES)[number];
 
 const toMigrations = (names: readonly string[]) =>

@@ -1,7 +1,20 @@
 /**
  * Plays scripts about a request's thread. Each line has the form `step, step (condition) => what Slack gets`. A step is
- * one of {@link STEPS}, which takes 40 seconds for each event, or a wait such as `15 min`. What a condition means, and
- * how the result is written, is up to the test file, which explains both in its legend.
+ * one of {@link STEPS}, which takes 40 seconds for each event, or a wait such as `15 min`. The steps happen, the thread
+ * is updated, and the result is compared. Each test file defines its conditions and results.
+ *
+ * Steps apply to the current migration, which is the first until `next migration`.
+ * - A negative wait sets the clock back.
+ * - `start` passes the checks, `move out` also leaves the cluster unmanaged, and `finish` takes it over. `migrate` does
+ *   all of that, and goes on to the next migration.
+ * - `hz down`, `sh down`, `task fails` and `no response` stall a migration. One that has not started is blocked
+ *   instead.
+ * - `blocked as …` is a failed check before the start. A `slow subtask` has run past its timeout, which is a warning.
+ * - `retry`, `hand off` and `resume` are decisions. In `problem clears` and `give up`, Moveout acts by itself.
+ * - `backups off`, `backups unknown`, `managed twice`, `unmanaged` and `fixed` are what a check finds after a
+ *   migration.
+ * - From `watchdog starts` on, two minutes without progress on an unmanaged cluster cause an alert.
+ * - `restart` makes Moveout forget what it has only observed, such as a full disk.
  */
 import { assert, expect, it } from 'vitest';
 import type { Failure } from '../../../src/domain/failure/failure.ts';
@@ -157,7 +170,10 @@ export function testThreadScripts(
   });
 }
 
-/** Reduces a reply to its icons and mentions. The `@operators` are the requester and the approver. */
+/**
+ * Reduces a reply to its icons and mentions. The `@operators` are the requester and the approver. `#channel` marks a
+ * reply that also appears in the channel. 🚨 is critical, ❌ an error, ⚠️ a warning, ⏸️ a pause, and ✅ an all-clear.
+ */
 export function describeReply({ text, isBroadcast }: Reply): string {
   const marks = text.match(/^\p{Extended_Pictographic}\S*|(?<=^[^\w\s]+ )(<@\w+> )+/gmu) ?? [];
   return [...marks, isBroadcast && marks.length > 0 ? '#channel' : '']

@@ -148,7 +148,6 @@ export const OCP_FAILURES = [
 /** What the source can report about the clusters that have not begun to move, so that they must not start. */
 export const BLOCKERS = ['busy', 'hosts-offline', 'host-added', 'proxy-linked'] as const;
 
-/** A fault of an OCP. */
 export interface OcpFault {
   readonly do: 'ocp';
   readonly ocp: OcpName;

@@ -1,13 +1,4 @@
-/**
- * The settings of Slack, the storage, the modes and monitoring.
- *
- * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
- * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
- * word "hidden", and the helpers check that no error shows it.
- *
- * `listConfigIssues` returns the issues that keep Moveout from starting, and `listBlamedSettings` the setting that each
- * of them names first.
- */
+/** The settings of Slack, the storage, the modes and monitoring. */
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

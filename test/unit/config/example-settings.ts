@@ -3,7 +3,10 @@ import { expect } from 'vitest';
 import { type Config, loadConfig } from '../../../src/config/config.ts';
 import { ConfigError, type Environment } from '../../../src/config/env.ts';
 
-/** A real Slack workspace with two OCPs. Every secret contains the word "hidden". */
+/**
+ * A real Slack workspace with two OCPs: `hz` with an access key, and `hz-2` with a password. Every secret contains the
+ * word "hidden".
+ */
 const VALID_SETTINGS: Environment = {
   SLACK_BOT_TOKEN: 'xoxb-hidden',
   SLACK_APP_TOKEN: 'xapp-hidden',

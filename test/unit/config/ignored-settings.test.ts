@@ -1,8 +1,6 @@
 /**
- * The warnings about settings that have no effect. Most tests change a valid set of settings: both Slack tokens, a channel,
- * and the OCPs `hz` and `hz-2`. An empty value removes a setting.
- *
- * Without Slack settings and OCP_NAMES, Moveout runs the demo. The settings of an OCP are ignored unless OCP_NAMES lists it.
+ * The warnings about settings that have no effect. Without Slack settings and OCP_NAMES, Moveout runs the demo. The
+ * settings of an OCP are ignored unless OCP_NAMES lists it.
  */
 import { writeFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';

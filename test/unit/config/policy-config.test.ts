@@ -1,13 +1,6 @@
 /**
- * The settings that say who may request and approve migrations, and when those may run. In Slack, the ID of a user starts
- * with U or W, and that of a user group with S.
- *
- * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
- * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
- * word "hidden", and the helpers check that no error shows it.
- *
- * `listConfigIssues` returns the issues that keep Moveout from starting, and `listBlamedSettings` the setting that each
- * of them names first.
+ * The settings that say who may request and approve migrations, and when those may run. In Slack, the ID of a user
+ * starts with U or W, and that of a user group with S.
  */
 import { describe, expect, it } from 'vitest';
 import { listBlamedSettings, listConfigIssues, loadChangedConfig } from './example-settings.ts';

@@ -1,13 +1,4 @@
-/**
- * Misspelled settings keep Moveout from starting, but the variables of other programs do not.
- *
- * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
- * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
- * word "hidden", and the helpers check that no error shows it.
- *
- * `listConfigIssues` returns the issues that keep Moveout from starting, and `listBlamedSettings` the setting that each
- * of them names first.
- */
+/** Misspelled settings keep Moveout from starting, but the variables of other programs do not. */
 import { describe, expect, it } from 'vitest';
 import { listBlamedSettings, listConfigIssues } from './example-settings.ts';
 

@@ -1,9 +1,4 @@
-/**
- * Doctor's checks of the OCPs. A healthy OCP has version 4.3.5, an SSH credential, a host type and no clusters.
- *
- * Doctor runs in a terminal, unless `leader: RUNNING_MOVEOUT` makes it `/moveout doctor` in Slack. `runDoctorCheck` returns
- * the result of the named check, or `undefined` if there is no such check.
- */
+/** Doctor's checks of the OCPs. */
 import { describe, expect, it, vi } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { findReadProblems, logOcpProblems } from '../../../src/doctor/ocp-checks.ts';

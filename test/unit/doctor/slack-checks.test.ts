@@ -1,7 +1,4 @@
-/**
- * Doctor's checks of the Slack setup. By default, the channel's members are Moveout and the user U0ADA, and no setting
- * limits who may request or approve. Slack reports neither the bot's scopes, nor its app, nor that the channel is private.
- */
+/** Doctor's checks of the Slack setup. */
 import { describe, expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { createSlackStandIn, runDoctorCheck } from './doctor-checks.ts';

@@ -1,7 +1,4 @@
-/**
- * How errors are logged and remembered. An internal error is a bug in Moveout. An operational error, such as a full
- * disk or an OCP's timeout, is expected. The monotonic clock starts at minute 0.
- */
+/** How errors are logged and remembered. The monotonic clock starts at minute 0. */
 import { describe, expect, it } from 'vitest';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { RequestNotBuiltError } from '../../../src/ports/ocp-client.ts';

@@ -1,8 +1,5 @@
 /**
  * What the engine reports to be doing for a request that migrates `payments` (index 0) and then `loyalty` (index 1).
- *
- * A migration is active from its first write to an OCP until its end, and before that while it retries a read. The pace
- * is `idle` without an active migration, `stalled` if all active ones are stalled, and otherwise `running`.
  */
 import { describe, expect, it } from 'vitest';
 import { getActivity, getRequestStatus } from '../../../src/engine/status-reader.ts';

@@ -1,8 +1,4 @@
-/**
- * The `decision` lines that the log gets for a request's new events. Ada is the requester, and Grace decides.
- *
- * The log names a cluster by its key, such as `payments:1001` (PAYMENTS). A request migrates from OCP hz to OCP sh.
- */
+/** The `decision` lines that the log gets for a request's new events. */
 import { describe, expect, it, vi } from 'vitest';
 import { writeAuditLog } from '../../../src/observability/audit-log.ts';
 import { createLogger } from '../../../src/observability/logger.ts';

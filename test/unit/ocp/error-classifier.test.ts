@@ -1,10 +1,9 @@
 /**
- * How Moveout classifies OCP's errors: by the code first, then by the HTTP status, and only then by a guess from the text.
- * The one exception is HTTP 401, which is a rejected login whatever the code.
+ * How Moveout classifies OCP's errors: by the code first, then by the HTTP status, and only then by a guess from the
+ * text. The one exception is HTTP 401, which is a rejected login whatever the code.
  *
  * The codes come from OCP's official error table (oceanbase/ocp-doc), and their meanings are paraphrased. A code is a
- * number up to V4.2.1, and has a prefix from V4.2.2 on. The kind selects the advice that users get. Two kinds may also be
- * tolerated, because the migration itself resolves them: `still-managed` (another OCP has the cluster) and `primary-first`.
+ * number up to V4.2.1, and has a prefix from V4.2.2 on.
  */
 import { describe, expect, it } from 'vitest';
 import type { FailureClassification, FailureKind } from '../../../src/domain/failure/failure.ts';
@@ -303,7 +302,7 @@ describe('the HTTP status', () => {
   });
 });
 
-// The code names only the first problem, and waiving it would tolerate the others too.
+// The code names only the first problem, and tolerating it would let the others pass too.
 describe('an objection that may be tolerated, in a response with several messages', () => {
   const STILL_MANAGED_CODE = 'OBE11051';
   const PRIMARY_FIRST_CODE = 'OBE11032';

@@ -1,8 +1,4 @@
-/**
- * Which failed reads a caller may ignore. A failure is lasting if repeating the read would not help. It is reported if it
- * is lasting, or if OCP gave a reason (`detail`). Each `ignore` function turns its kind of failure into `undefined`, and
- * rethrows any other.
- */
+/** Which failed reads a caller may ignore. */
 import { describe, expect, it } from 'vitest';
 import {
   ignoreLastingFailure,

@@ -1,8 +1,7 @@
 /**
- * Leader election, seen by one process during a minute of virtual time.
- *
- * The lease expires 20 seconds after its last renewal. A standby reads it every half second. The leader renews it every
- * 5 seconds, and relies on it for only 18, to allow for clock drift. A mark is the fingerprint of a process's key.
+ * Leader election, seen by one process during a minute of virtual time. The lease expires 20 seconds after its last
+ * renewal. A standby reads it every half second. The leader renews it every 5 seconds, and relies on it for only 18, to
+ * allow for clock drift.
  */
 import os from 'node:os';
 import timers from 'node:timers/promises';

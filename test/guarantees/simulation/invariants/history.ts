@@ -87,7 +87,7 @@ export function hasReceivedFile(key: string, { journal }: World): boolean {
     .some(({ user, name }) => user === REQUESTER && name.includes(`-${key.replace(':', '-')}-`));
 }
 
-/** Whether a step makes an OCP refuse every call, or every call of its scope. */
+/** Whether a step makes an OCP refuse every call, or every call to its endpoints. */
 export function isRefusal(action: Action): boolean {
   return action.do === 'ocp' && action.mode === 'refused' && action.rate === undefined;
 }

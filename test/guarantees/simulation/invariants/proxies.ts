@@ -147,7 +147,7 @@ export function deletesNoHostUnderProxy(write: Entry<'write'>, _subject: Subject
     .every(({ name }) => hasJustMoved(name, world));
 }
 
-/** Moveout asks for an OBProxy's move-out only while the request is approved, and neither closed nor paused. */
+/** Moveout asks for an OBProxy's move-out only while the request is approved, and neither terminated nor paused. */
 export function asksForMoveOutOnlyWhenAllowed(
   { event }: Entry<'event'>,
   subject: Subject,

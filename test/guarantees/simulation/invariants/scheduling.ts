@@ -39,12 +39,12 @@ function listRequestEvents(subject: Subject, world: World): RequestEvent[] {
   return listRequestEntries(subject, world).map(({ event }) => event);
 }
 
-/** A migration starts only in a request that is approved, and neither closed nor paused. */
+/** A migration starts only in a request that is approved, and neither terminated nor paused. */
 export function startsOnlyWhenAllowed(entry: Entry<'event'>, subject: Subject, world: World): boolean {
   return !isStart(entry, subject, world) || isAllowedToRun(subject, world);
 }
 
-/** Whether users have approved the subject's request, and have neither closed nor paused it. */
+/** Whether users have approved the subject's request, and have neither terminated nor paused it. */
 export function isAllowedToRun(subject: Subject, world: World): boolean {
   const types = listRequestEvents(subject, world).map(({ type }) => type);
   return (

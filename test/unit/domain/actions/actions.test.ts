@@ -1,12 +1,10 @@
 /**
  * Which actions a request offers, and which of them need no confirmation.
  *
- * By default, the request migrates only `payments` from OCP hz to OCP sh. Three rules explain the actions that recur:
- * `pause` and `cancel` concern migrations that have not started, `hand-off` one that is in progress, and the recovery
- * actions one that has stalled. `roll-forward` means going on to the target.
+ * Three rules explain the actions that recur: `pause` and `cancel` concern migrations that have not started, `hand-off`
+ * one that is in progress, and the recovery actions one that has stalled.
  *
  * A migration has started once its move-out is sent, unless OCP rejects that. A `blocked` one has not.
- * `TWO_MIGRATIONS` has a second migration, which waits for the first.
  */
 import { describe, expect, it } from 'vitest';
 import { ACTIONS, getAvailableActions } from '../../../../src/domain/actions/actions.ts';

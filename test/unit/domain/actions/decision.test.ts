@@ -1,10 +1,6 @@
 /**
- * What a click leads to: the events to store, or a denial.
- *
- * Ada has asked to migrate `payments` from OCP hz to OCP sh, and `.approve()` is Grace's approval. Unless a test says
- * otherwise, Linus clicks, who holds every role, and his card is current.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `TWO_MIGRATIONS` has the first two.
+ * What a click leads to: the events to store, or a denial. Unless a test says otherwise, Linus clicks, who holds every
+ * role, and his card is current.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,7 +1,4 @@
-/**
- * Who holds a role, and what each role may do. Every check returns why it denies, or `undefined` if it does not.
- * Ada has made the request, and Grace is another user.
- */
+/** Who holds a role, and what each role may do. Ada has made the request, and Grace is another user. */
 import { describe, expect, it } from 'vitest';
 import {
   type Actor,

@@ -1,12 +1,10 @@
 /**
  * Which recovery actions are safe, given where the clusters are now, and for which takeover they ask for passwords.
  *
- * The request migrates `payments` from OCP hz to OCP sh. In some tests, it has the standby `replica`. A standby moves
- * out first, and is taken over last. The location `none` means that no OCP manages a cluster.
+ * A standby moves out first, and is taken over last.
  *
- * A stall offers `retry`. It also offers `roll-back` once a cluster may have left the source, and `roll-forward`,
- * which goes on to the target, during a rollback or if the source is lost in a move-out. The tests show the
- * exceptions.
+ * A stall offers `retry`. It also offers `roll-back` once a cluster may have left the source, and `roll-forward`, which
+ * goes on to the target, during a rollback or if the source is lost in a move-out. The tests show the exceptions.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,11 +1,6 @@
 /**
- * What Moveout remembers about its attempts to recreate a cluster's backup strategies, by the name of each tenant.
- *
- * The records belong to the cluster's entry in one OCP, which is ID 5 in OCP sh. A setup task that has failed may have left
- * its strategy in OCP (`FAILED_AND_LISTED`) or not (`FAILED_AND_MISSING`).
- *
- * A strategy is `unlisted` if OCP has accepted it but does not list it, and `not-ready` if OCP could not take it yet or
- * did not respond.
+ * What Moveout remembers about its recreation of a cluster's backup strategies, by the name of each tenant. The records
+ * belong to the cluster's entry in one OCP, which is ID 5 in OCP sh.
  */
 import { describe, expect, it } from 'vitest';
 import {

@@ -1,12 +1,4 @@
-/**
- * What has become of a cluster's backup strategies in the OCP that has taken it over.
- *
- * `TENANT_STRATEGY` belongs to the tenant `pay`, and `OTHER_STRATEGY` to `crm`. OCP may set a strategy up in a task. If that
- * fails, it may have left the strategy in OCP's list (`FAILED_AND_LISTED`) or not (`FAILED_AND_MISSING`).
- *
- * A strategy is `unlisted` if OCP has accepted it but does not list it, and `not-ready` if OCP could not take it yet or
- * did not respond.
- */
+/** What has become of a cluster's backup strategies in the OCP that has taken it over. */
 import { describe, expect, it } from 'vitest';
 import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import type { BackupReport } from '../../../../src/domain/backup/backup-strategy.ts';

@@ -1,4 +1,4 @@
-/** How a name that a user has typed is matched with clusters. A cluster's key is `name:obClusterId`. */
+/** How a name that a user has typed is matched with clusters. */
 import { describe, expect, it } from 'vitest';
 import { findSimilarClusters, matchesClusterName } from '../../../../src/domain/cluster/cluster.ts';
 import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';

@@ -1,12 +1,4 @@
-/**
- * How each kind of follow-up behaves. Every test lists all kinds that have one trait, the most urgent first.
- *
- * Of a cluster's kinds, `managed-twice`, `unmanaged` and `location-unknown` mean that a check found it in two OCPs,
- * found it in none, or could not tell. `backups-off` and `backups-unknown` mean that a check found a strategy
- * missing, or could not read it. The others are tasks that a user confirms: finishing a `hand-off`, the
- * `credential-import`, and the `backup-check` that scheduled backups run. `backup-setup` and `first-backup` are such
- * tasks too, but not routine, because backups may not run until they are done.
- */
+/** How each kind of follow-up behaves. Every test lists all kinds that have one trait, the most urgent first. */
 import { describe, expect, it } from 'vitest';
 import type { MigrationOutcome } from '../../../../src/domain/events/events.ts';
 import {

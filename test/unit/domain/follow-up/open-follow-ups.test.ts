@@ -1,14 +1,11 @@
 /**
  * What the clusters of a request still lack after their migrations.
  *
- * The request migrates `payments` from OCP hz to OCP sh. That cluster has a backup strategy. Leaving the source costs
- * it that strategy and its credentials, even if it returns. A check, and each follow-up, names the OCPs that manage it
- * (`ocps`). `.migrate()` ends with a check that finds it in sh, and reports on no strategy.
+ * That cluster has a backup strategy. Leaving the source costs it that strategy and its credentials, even if it
+ * returns.
  *
  * Follow-ups are listed by urgency: the location, then missing backups, and last the routine ones, which are the
- * hand-off, the credential import and the backup check. `backup-setup` stands for lost strategies while the cluster
- * has not arrived in an OCP. In an OCP, each strategy that a check finds missing is `backups-off`. `THREE_MIGRATIONS`
- * migrates `payments`, `loyalty` and `cards`, in this order. `TWO_MIGRATIONS` has the first two.
+ * hand-off, the credential import and the backup check.
  */
 
 import { describe, expect, it } from 'vitest';

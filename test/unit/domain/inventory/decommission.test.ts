@@ -1,10 +1,6 @@
 /**
- * What is left in OCP hz, and whether it can be shut down. Unless a test says otherwise, a cluster is RUNNING and has
- * the key `<name>:1`. A request migrates `payments:1001`, whose server is 10.0.1.1, from hz to sh.
- *
- * The verdict is `no` while anything is left or open. The exception is a single cluster (`one-cluster-left`), which
- * may hold the OCP's own data. `check-clusters` replaces any verdict but `no` while a former cluster is astray.
- * `TWO_MIGRATIONS` also migrates `loyalty:1002`.
+ * What is left in OCP hz, and whether it can be shut down. A request migrates `payments:1001`, whose server is
+ * 10.0.1.1, from hz to sh.
  */
 import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';

@@ -1,8 +1,6 @@
 /**
- * How many of OCP hz's clusters have been migrated (`done`), out of those and the ones that are left (`total`).
- * A request migrates `payments` from hz to sh.
- *
- * A cluster that an open request is still migrating counts as left, even if no OCP lists it.
+ * How many of OCP hz's clusters have been migrated (`done`), out of those and the ones that are left (`total`). A
+ * cluster that an open request is still migrating counts as left, even if no OCP lists it.
  */
 import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';

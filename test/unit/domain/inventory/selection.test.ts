@@ -1,7 +1,4 @@
-/**
- * Which clusters "Select all" proposes, and in which order. A migration is a list of clusters, standbys first.
- * Unless a test says otherwise, a cluster is a RUNNING primary in OCP hz with the key `<name>:1`.
- */
+/** Which clusters "Select all" proposes, and in which order. */
 import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
 import type { OcpResources } from '../../../../src/domain/inventory/ocp-resources.ts';

@@ -1,7 +1,6 @@
 /**
  * Only approved hosts are deleted, and only the inventory of the source `hz` shows that they are gone. The cluster
- * `orders` has four hosts. Host `n` has the ID `n`, the name `orders-n` and the address `10.0.0.n`. It is
- * online and runs only `orders`, unless a test says otherwise.
+ * `orders` has four hosts.
  */
 import { describe, expect, it } from 'vitest';
 import type { InventoryHost } from '../../../../src/domain/cluster/cluster.ts';

@@ -1,10 +1,6 @@
 /**
  * What a migration remembers of its events. The request migrates `payments` from OCP hz to OCP sh, and deletes its host
- * `payments-a1` from the source. The clock starts at minute 0, and moves only where a test sets it.
- *
- * In the builder, `start()` passes the checks, `send()` stores an operation's intent without a cluster ID,
- * `startTask()` also has OCP accept it, and `completeTask()` has it succeed and be confirmed. A cluster has `everLeftSource`
- * once it has been outside the source.
+ * `payments-a1` from the source.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -185,7 +181,7 @@ describe("a migration's progress", () => {
   });
 });
 
-// They form one series, with one alert and one deadline. `scheduled` means that the preflight checks have passed.
+// They form one series, with one alert and one deadline.
 describe('the failures to start', () => {
   it('all date from the first, even if their reason changes', () => {
     const builder = buildRequest().approve().atMinute(1).stall({ reason: 'blocked' });

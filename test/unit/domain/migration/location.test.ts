@@ -1,11 +1,4 @@
-/**
- * Where a cluster is, given what the OCPs report. The location `none` means unmanaged, and `other` a third OCP.
- *
- * In order, the states are `WAITING` (in the source), `MOVE_OUT_SENT` (no response), `MOVING_OUT` (task 8),
- * `MOVE_OUT_SUCCEEDED` (not confirmed by the list yet), `UNMANAGED`, the same three for the takeover (task 9), and
- * `MANAGED_BY_TARGET`. `rollingBack()` makes the source the destination. `buildLocations` takes the location of
- * `payments`, and then that of its standby.
- */
+/** Where a cluster is, given what the OCPs report. */
 import { describe, expect, it } from 'vitest';
 import type { ClusterLocation, OcpRole } from '../../../../src/domain/events/events.ts';
 import {
@@ -151,8 +144,8 @@ describe('the location of a cluster', () => {
   });
 });
 
-// A surprise is something that the recorded operations do not explain. It may come from a stale list, so it counts
-// only once it has lasted. `isListed` says whether the OCP of the open operation lists the cluster.
+// A surprise is something that the recorded operations do not explain. It may come from a stale list, so it counts only
+// once it has lasted.
 describe('in an observation,', () => {
   it.each<{ title: string; migration: Migration; observed: ClusterObservation; surprises: number }>([
     {

@@ -1,14 +1,4 @@
-/**
- * How each event changes the state of a migration. In a row, the `event` turns the state `before` into the state `after`.
- *
- * `payments` moves from the source to the target. In order, the states are `WAITING` (in the source), `MOVE_OUT_SENT`
- * (no response), `MOVING_OUT` (task 8), `MOVE_OUT_SUCCEEDED` (not confirmed by the list yet), `UNMANAGED`, the same
- * three for the takeover (task 9), and `MANAGED_BY_TARGET`. `rollingBack()` makes the source the destination. A pair is
- * built from the locations of the primary and of the standby, in that order. The location `none` means unmanaged.
- *
- * A pending action is an operator's choice for a failed task that has not been sent to OCP yet. In `RESENDING`, an
- * operator has asked to send a move-out again, which then happens even during a pause.
- */
+/** How each event changes the state of a migration. */
 import { describe, expect, it } from 'vitest';
 import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
 import { type HostDeletion, NO_HOST_DELETION } from '../../../../src/domain/hosts/deletion.ts';
@@ -211,8 +201,7 @@ describe('the events of a stall', () => {
   ])('$title', expectFold);
 });
 
-// Every decision also ends the stall. `roll-forward` continues to the target, and `isOcpAbandoned` means that the
-// operator goes on without the OCP of the open operation.
+// Every decision also ends the stall.
 describe("an operator's decision", () => {
   it.each<FoldCase>([
     {
@@ -331,8 +320,6 @@ describe("an operator's decision", () => {
 
 const STANDBY_HOST_REF = { cluster: STANDBY, name: 'standby-a1' };
 
-// A clearance says why a cluster's hosts no longer delay its takeover: they were seen gone (`confirmed`), only an offline
-// one is left (`provisional`), or an operator has accepted them (`overridden`).
 describe('the events of a host deletion', () => {
   it.each<FoldCase>([
     {

@@ -1,7 +1,4 @@
-/**
- * What must be checked before a migration continues. The states are those of `payments`, which is `WAITING` in the
- * source, and later `UNMANAGED`. A pair is built from the locations of the primary and of the standby, in that order.
- */
+/** What must be checked before a migration continues. */
 import { describe, expect, it } from 'vitest';
 import type { ActionKind, OcpRole } from '../../../../src/domain/events/events.ts';
 import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';

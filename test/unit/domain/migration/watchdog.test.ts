@@ -1,7 +1,4 @@
-/**
- * The watchdog alerts about a cluster that may be unmanaged while nothing is happening. The states are those of
- * `payments`, which is `WAITING` in the source, and later `UNMANAGED`. The location `none` means unmanaged.
- */
+/** The watchdog alerts about a cluster that may be unmanaged while nothing is happening. */
 import { describe, expect, it } from 'vitest';
 import { EMPTY_HISTORY, type MigrationHistory } from '../../../../src/domain/migration/history.ts';
 import type { ClusterObservation } from '../../../../src/domain/migration/location.ts';

@@ -1,9 +1,6 @@
 /**
- * The precheck in which OCP sh says whether it could take over the cluster `payments:1001`, and what Moveout makes of it.
- *
- * OCP connects to one of the cluster's hosts, names the cluster that responded, and may raise objections. An objection is
- * `definite` if an error code proves its kind, and `probable` if Moveout has guessed that from its text.
- * `buildExampleHost(n)` is at 10.0.0.n.
+ * The precheck in which OCP sh says whether it could take over the cluster `payments:1001`, and what Moveout makes of
+ * it.
  */
 import { describe, expect, it } from 'vitest';
 import { UNREPORTED_CLUSTER_ID } from '../../../../src/domain/cluster/cluster.ts';
@@ -281,7 +278,6 @@ describe('the passwords that a takeover needs', () => {
   });
 });
 
-// `PAYMENTS_CLUSTER` is the entry of `payments:1001` in the list of hz.
 describe('the objection of OCP hz that it already has a record of the cluster', () => {
   const recordExists: Failure = { kind: 'record-exists', detail: 'It exists.' };
   const clusterSpec = buildClusterSpec();

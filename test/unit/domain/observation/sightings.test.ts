@@ -1,8 +1,6 @@
 /**
- * A sighting records that an OCP has listed a cluster that Moveout considers unmanaged. That OCP must be seen without the
- * cluster before the takeover, or two OCPs might manage it.
- *
- * The cluster is `payments`, which moves from OCP hz to OCP sh. `bj` is a third OCP.
+ * An OCP that has listed a cluster that Moveout considers unmanaged must be seen without it before the takeover, or two
+ * OCPs might manage it. The cluster is `payments`, which moves from OCP hz to OCP sh. `bj` is a third OCP.
  */
 import { describe, expect, it } from 'vitest';
 import type { Sighting } from '../../../../src/domain/events/events.ts';

@@ -1,12 +1,4 @@
-/**
- * What the requester and the approvers are told about the backups of the cluster `orders`.
- *
- * `buildSpecWithTraits` takes the ways in which it differs from a cluster without a strategy and without a target. A
- * strategy's scope is a tenant's name, or `CLUSTER_SCOPE`.
- *
- * The forecast is `kept` if Moveout recreates every strategy in the target, and `manual` if a user must set at least
- * one up. The manual scopes are those of the latter.
- */
+/** What the requester and the approvers are told about the backups of the cluster `orders`. */
 import { describe, expect, it } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import { forecastBackups, listManualScopes } from '../../../../src/domain/preflight/backup-forecast.ts';

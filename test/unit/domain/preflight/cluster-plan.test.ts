@@ -1,11 +1,5 @@
 /**
  * The spec of a cluster, which says what the approvers have agreed to, and the questions that are later asked of it.
- *
- * `buildSpecWithTraits` takes the ways in which the cluster differs from `orders` in OCP hz, which has no target and the
- * hosts 1 to 3. `buildExampleHost(2, services)` is `orders-2` at 10.0.0.2, and runs those services besides the cluster.
- *
- * `checkedHostIds` are the hosts that the requester has selected for deletion, by default none. An offline host is
- * flagged `isOffline` if it is retained.
  */
 import { describe, expect, it } from 'vitest';
 import {

@@ -1,12 +1,6 @@
 /**
- * The preflight checks of the hosts of the cluster `orders:1002` in OCP hz.
- *
- * `listFindings` takes the ways in which the cluster differs from a healthy primary without a target, whose hosts are
- * `orders-1` to `orders-3`. `buildExampleHost(2, services)` is the host `orders-2`, which runs those services besides the
- * cluster. A blocker `isUnread` if it may be due only to something that an OCP cannot report at the moment.
- *
- * By default, the source can skip offline hosts in a move-out (`canSkip`). `together` lists the other clusters of the
- * same migration, and `others` those of the request's other migrations.
+ * The preflight checks of the hosts of the cluster `orders:1002` in OCP hz. By default, the source can skip offline
+ * hosts in a move-out (`canSkip`).
  */
 import { describe, expect, it } from 'vitest';
 import {

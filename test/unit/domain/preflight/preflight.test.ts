@@ -1,14 +1,4 @@
-/**
- * The preflight checks of the cluster `orders:1002` in OCP hz. Those of its hosts are in `preflight-hosts.test.ts`.
- *
- * `listFindings` takes the ways in which the cluster differs from a healthy primary without a target. Its hosts are
- * `orders-1` to `orders-3`, at 10.0.0.1 to 10.0.0.3. A blocker keeps the migration from starting, and a warning is only
- * shown to the requester and the approvers.
- *
- * `listings` are the OCPs' cluster lists. `together` lists the other clusters of the same migration, and `others`
- * those of the request's other migrations. A blocker `isUnread` if it may be due only to a read that fails at the
- * moment.
- */
+/** The preflight checks of the cluster `orders:1002` in OCP hz. Those of its hosts are in `preflight-hosts.test.ts`. */
 import { describe, expect, it } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import {

@@ -1,9 +1,7 @@
 /**
- * Which OBProxies a request records, and whether each leaves the source before or after its clusters.
- *
- * The clusters can leave first only if the source retains their addresses for the OBProxy, and if no host would then be
- * managed by two OCPs. `buildClusterFacts(cluster, facts)` describes `orders:1002` in OCP hz, which can retain addresses.
- * `planProxies` takes the facts of the requested clusters, and the target. `PROXY` is a recorded OBProxy named `odp`.
+ * Which OBProxies a request records, and whether each leaves the source before or after its clusters. The clusters can
+ * leave first only if the source retains their addresses for the OBProxy, and if no host would then be managed by two
+ * OCPs.
  */
 import { describe, expect, it } from 'vitest';
 import type { ListedProxy, ProxySpec } from '../../../../src/domain/cluster/proxy.ts';

@@ -1,9 +1,7 @@
 /**
- * The locks that keep a request's clusters out of other requests. The request migrates `payments` from OCP hz to OCP
- * sh. A migrated cluster has a follow-up, the credential import, until someone closes it.
- *
- * A cluster is locked in the source and the target until its migration has ended and its follow-ups are closed. Every
- * example cluster has the key `<name>:1001`.
+ * The locks that keep a request's clusters out of other requests. A migrated cluster has a follow-up, the credential
+ * import, until someone closes it. A cluster is locked in the source and the target until its migration has ended and
+ * its follow-ups are closed.
  */
 import { describe, expect, it } from 'vitest';
 import { listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';

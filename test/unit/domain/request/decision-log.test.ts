@@ -1,7 +1,4 @@
-/**
- * The log of what users have decided about a request for `payments` and `loyalty`. Grace makes the decisions. An
- * entry's `seq` is the number of its event, counted from 1.
- */
+/** The log of what users have decided about a request for `payments` and `loyalty`. */
 import { describe, expect, it } from 'vitest';
 import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';

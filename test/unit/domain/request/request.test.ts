@@ -1,9 +1,4 @@
-/**
- * Folding a request from its events. test/guarantees/model-check explores every path of a migration.
- *
- * Ada has asked at minute 0 to migrate `payments` from OCP hz to OCP sh, and Grace makes the decisions. A batch also
- * has `loyalty` and `cards`. Migrations are named by their index, and the clock moves only where a test sets it.
- */
+/** Folding a request from its events. test/guarantees/model-check explores every path of a migration. */
 
 import { describe, expect, it } from 'vitest';
 import type { RequestSpec } from '../../../../src/domain/events/events.ts';
@@ -234,7 +229,6 @@ describe('a request', () => {
   });
 });
 
-// A `moved-externally` stall means that someone has moved a waiting cluster in a console.
 describe('the recovery buttons of a batch', () => {
   it('belong to a stalled migration rather than to an earlier one that runs', () => {
     const builder = buildBatch().approve().start().startTask('move-out');

@@ -1,7 +1,4 @@
-/**
- * Which migration of a request runs next. The result is its index, or else what the request waits for.
- * The request migrates `payments` (0) and then `loyalty` (1).
- */
+/** Which migration of a request runs next. The request migrates `payments` (0) and then `loyalty` (1). */
 import { describe, expect, it } from 'vitest';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
 import { MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
@@ -117,7 +114,6 @@ describe('the second migration, for which an OBProxy has moved out,', () => {
   });
 });
 
-// `MOVE_OUT_REQUESTED` is the event with which Moveout begins that wait, for `PROXY` and migration 0.
 describe("the first migration's wait for a user to move an OBProxy out", () => {
   function beginWaitAtMinute5(): RequestBuilder {
     const builder = buildRequest({ ...TWO_MIGRATIONS, proxies: [PROXY] }).approve();
@@ -138,7 +134,7 @@ describe("the first migration's wait for a user to move an OBProxy out", () => {
     });
   });
 
-  // `earliestStartAt` is the next migration's earliest start. The wait was planned, so it must not make that start late.
+  // The wait was planned, so it must not make the next migration's start late.
   it.each<{ title: string; act: (builder: RequestBuilder) => RequestBuilder }>([
     {
       title: 'ends when the OBProxy has left, and a late start counts from then',

@@ -1,8 +1,7 @@
 /**
  * How long a request's remaining migrations will take. Until one has been timed, Moveout guesses 15 minutes for each
- * cluster. A "night" is a run of migrations without a wait between them. Minute 0 is 10:00 UTC on Monday, November 2.
- *
- * `estimateAt` takes the current minute. A migration is timed from its start, with which `moveOut()` begins.
+ * cluster. Minute 0 is 10:00 UTC on Monday, November 2. A migration is timed from its start, with which `moveOut()`
+ * begins.
  */
 import { describe, expect, it } from 'vitest';
 import type { RequestSpec } from '../../../../src/domain/events/events.ts';

@@ -1,13 +1,7 @@
 /**
- * What an alert advises about a problem, in a request that migrates `payments` from OCP hz to OCP sh.
- *
- * The recovery buttons act on one migration, the active one. Among equally urgent stalls, that is the first that Moveout
- * has started.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
- * `payments` together with its standby `replica`, which moves out first. The status lists a primary before its
- * standby. After `moveOut()`, the cluster is unmanaged and awaits its takeover. `rejectOperation()` then stalls that
- * takeover. The location `none` is no OCP, and `other` a third one.
+ * What an alert advises about a problem, in a request that migrates `payments` from OCP hz to OCP sh. The recovery
+ * buttons act on one migration, the active one. Among equally urgent stalls, that is the first that Moveout has
+ * started.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,19 +1,6 @@
 /**
- * Who manages each cluster according to the status, in a request that migrates `payments` from OCP hz to OCP sh. `bj` is
- * a third OCP.
- *
- * The newest evidence wins: the last observation, and then Moveout's own operations. In an observation or a stall, the
- * location `none` means that no OCP has the cluster, and `other` that a third one does. `inconclusiveOcps` gave no clear
- * answer, and `missingClusters` are not listed by the OCP that should have them.
- *
- * The tests of an open migration also show the cluster's phase, which says what Moveout is doing with it. It is `queued`
- * or `blocked` before the start, and `stalled` during a later stall. Otherwise, it is `moving-out` until the source's list
- * confirms the move-out, and `taking-over` until the target's list confirms the takeover.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
- * `payments` together with its standby `replica`, which moves out first. The status lists a primary before its
- * standby. `migrate()` ends with a check that finds the cluster in sh, and leaves one follow-up open, the credential
- * import.
+ * Who manages each cluster according to the status, in a request that migrates `payments` from OCP hz to OCP sh. `bj`
+ * is a third OCP. The newest evidence wins: the last observation, and then Moveout's own operations.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -350,7 +337,7 @@ describe('a cluster that has moved out', () => {
 });
 
 // After its migration, Moveout checks a cluster only while it has a follow-up, such as the credential import after
-// `migrate()`. `unwatched` means that Moveout claims nothing about the present, and names where it last saw the cluster.
+// `migrate()`.
 describe('a cluster whose migration has ended', () => {
   function listManagement({ status }: RequestBuilder) {
     return status.clusters.map(({ management }) => management);

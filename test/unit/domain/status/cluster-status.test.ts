@@ -1,11 +1,6 @@
 /**
- * What the status says about each cluster, in a request that migrates `payments` from OCP hz to OCP sh. Its database was
- * RUNNING when the request was made. Phases and managers are the subject of `cluster-management.test.ts`.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
- * `payments` together with its standby `replica`, which moves out first. The status lists a primary before its
- * standby. `migrate()` delivers a credential file `<name>-<ID>.zip` for each cluster, and ends with a check. The
- * location `none` is no OCP, and `other` a third one.
+ * What the status says about each cluster, in a request that migrates `payments` from OCP hz to OCP sh. Its database
+ * was RUNNING when the request was made. Phases and managers are the subject of `cluster-management.test.ts`.
  */
 
 import { describe, expect, it } from 'vitest';

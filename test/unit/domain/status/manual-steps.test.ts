@@ -1,13 +1,6 @@
 /**
  * The advice for the time after the migration of `payments` from OCP hz to OCP sh. Its host `payments-a1` is approved
  * for deletion.
- *
- * `retain-hosts` names the hosts that both OCPs list, which no one should delete now. `delete-hosts` names those that
- * someone should delete from the source before a takeover. Names are sorted.
- *
- * `THREE_MIGRATIONS` continues with `loyalty`, whose host is `loyalty-a1`. `migrate()` includes a host deletion that
- * leaves none of the hosts to delete in the source. `deleteIfOnline` marks an offline host that is deleted if it
- * comes back.
  */
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';

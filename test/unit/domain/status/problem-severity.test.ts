@@ -1,13 +1,6 @@
 /**
- * How urgent each problem is, in a request that migrates `payments` from OCP hz to OCP sh. `bj` is a third OCP.
- *
- * A problem is `critical` if it has or may have left a cluster unmanaged, or if two OCPs manage one. It is an `error` if
- * someone must act but no cluster is at risk, and a `warning` while it may still end by itself.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
- * `payments` together with its standby `replica`, which moves out first. After `moveOut()`, the cluster is unmanaged
- * and awaits its takeover. The location `none` is no OCP, and `other` a third one. The overdue subtask began at
- * minute 0, and may take one minute.
+ * How urgent each problem is, in a request that migrates `payments` from OCP hz to OCP sh. `bj` is a third OCP. The
+ * overdue subtask began at minute 0, and may take one minute.
  */
 
 import { describe, expect, it } from 'vitest';

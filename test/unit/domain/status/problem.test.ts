@@ -1,16 +1,4 @@
-/**
- * The problems of a request that migrates `payments` from OCP hz to OCP sh. `bj` is a third OCP.
- *
- * A problem's `state` is `blocked` if its migration cannot start, `stalled` if that has started and cannot continue, and
- * `delayed` if Moveout is still waiting. Its `ocp` is where it went wrong, and its `task` is the one to link to.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
- * `payments` together with its standby `replica`, which moves out first. After `moveOut()`, the cluster is unmanaged
- * and awaits its takeover. The location `none` is no OCP, and `other` a third one.
- *
- * A problem of an operation also names that `operation`, its `cluster` once it was sent, and whether it `isReturning`
- * to the source. A failure of a known `kind` has that as its code. Any other rejection is `rejected`.
- */
+/** The problems of a request that migrates `payments` from OCP hz to OCP sh. `bj` is a third OCP. */
 
 import { describe, expect, it } from 'vitest';
 import type { FailedSubtask } from '../../../../src/domain/failure/failure.ts';

@@ -1,13 +1,7 @@
 /**
- * The steps that a progress message shows for the migration of `payments`, whose host `payments-a1` is to be deleted.
- *
- * The steps are preflight, credentials, move-out, host deletion, takeover and backups. One is `done` only once its result
- * was observed, the first open one is `current`, and the rest are `pending`. A step that will not happen is left out, and
- * so is a finished host deletion in which no host was seen deleted. The backups appear only between the takeover and the
- * end of the migration.
- *
- * `start()` passes the preflight checks and delivers the credential files. `PAYMENTS_WITH_STANDBY` migrates
- * `payments` together with its standby `replica`, which moves out first. The standby's host is `replica-a1`.
+ * The steps that a progress message shows for the migration of `payments`, whose host `payments-a1` is to be deleted. A
+ * step that will not happen is left out, and so is a finished host deletion in which no host was seen deleted. The
+ * backups appear only between the takeover and the end of the migration.
  */
 
 import { describe, expect, it } from 'vitest';

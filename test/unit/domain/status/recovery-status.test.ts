@@ -1,12 +1,7 @@
 /**
  * Which actions are overrides, in a request that migrates `payments` from OCP hz to OCP sh. `bj` is a third OCP.
- *
- * An override skips a safeguard. Sending a cluster to one OCP is an override if another OCP may have it and gives no
- * clear answer, because both could end up managing it. `inconclusiveOcps` are those that gave none when last asked.
- *
- * Rolling back sends the cluster to the source, and rolling forward to the target. An `unreachable` or
- * `outcome-unknown` stall means that the OCP of the current operation is silent. `operation-deferred` means that a
- * call has had no effect. `THREE_MIGRATIONS` continues with `loyalty` and `cards`.
+ * Sending a cluster to one OCP is an override if another OCP may have it and gives no clear answer, because both could
+ * end up managing it.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,17 +1,6 @@
 /**
  * The report that monitoring gets about a request that migrates `payments` from OCP hz to OCP sh. `bj` is a third OCP.
- *
- * Its port is unauthenticated, so the tests compare whole entries: no further field may leak. `isAlerting` means that
- * someone should be paged. A problem is `critical` if a cluster is at risk, an `error` if someone must act, and a
- * `warning` while it may end by itself.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `migrate()` ends with a check that
- * finds the cluster in sh, and leaves one follow-up open, the credential import. After `moveOut()`, the cluster is
- * unmanaged while its migration goes on, which is no problem. The location `none` is no OCP, and `other` a third one. A
- * strategy that a check finds `unsent` is missing in the target.
- *
- * Clusters are listed in the order of their migrations. One has `endedAt` only once its migration has ended, and
- * `unmanagedSince` only while it is known to be in no OCP.
+ * Its port is unauthenticated, so the tests compare whole entries: no further field may leak.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,19 +1,4 @@
-/**
- * Where a request stands as a whole. It migrates `payments`, or a batch that begins with it, from OCP hz to OCP sh.
- *
- * Most tests compare the four fields that lead the card:
- *
- * - `phase` is `needs-attention` if nothing can proceed without an operator.
- * - `severity` is `critical` if a cluster is at risk and someone must act now, an `error` if a problem stops the request,
- *   and a `warning` for lesser problems and for follow-ups. Routine ones, such as the credential import, do not count.
- * - `attentionSince` is when the alerts began. It is set only while the request waits for an operator who did not ask
- *   for that wait.
- * - `recommendedAction` is the green button, if one click is both safe and needed.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. After `moveOut()`, the cluster is
- * unmanaged and awaits its takeover. `migrate()` ends with a check that finds the cluster in sh, and leaves one
- * follow-up open, the credential import.
- */
+/** Where a request stands as a whole. It migrates `payments`, or a batch that begins with it, from OCP hz to OCP sh. */
 
 import { describe, expect, it } from 'vitest';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';

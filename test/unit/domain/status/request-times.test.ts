@@ -1,11 +1,7 @@
 /**
- * When a request starts or started, and when it may end. It is made and approved at minute 0, on November 2, 2026.
- *
- * `startsAt` is set only for a start in the future. The estimate allows each remaining migration as long as the successful
- * ones took, or else a guess of 15 minutes for each cluster. It is a lower bound while the request waits for something.
- *
- * `startedAt` is when Moveout started its first migration, and is missing if it has started none.
- * `PAYMENTS_WITH_STANDBY` migrates `payments` together with its standby `replica`, which moves out first.
+ * When a request starts or started, and when it may end. It is made and approved at minute 0, on November 2, 2026. The
+ * estimate allows each remaining migration as long as the successful ones took, or else a guess of 15 minutes for each
+ * cluster.
  */
 import { describe, expect, it } from 'vitest';
 import { buildCalendar } from '../../../support/domain/calendars.ts';

@@ -1,9 +1,6 @@
 /**
  * Two questions about the clusters whose migration from OCP hz to OCP sh has ended: which ones someone must still bring
  * into their new OCP (the misplaced ones), and which ones have a tenant whose backups are off.
- *
- * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. A check's `ocps` are those that
- * manage the cluster, by default only sh. A strategy that it finds `unsent` is missing there.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,9 +1,4 @@
-/**
- * Reading the facts of the clusters that a user has selected in OCP hz, through the engine's port.
- *
- * A request may contain at most MAX_CLUSTERS_PER_REQUEST clusters. Above that, the selection is returned as `too-many`.
- * Otherwise their details are read, which fails with `not-listed` here, because the example cluster has just vanished.
- */
+/** Reading the facts of the clusters that a user has selected in OCP hz, through the engine's port. */
 import { describe, expect, it } from 'vitest';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../../../src/domain/inventory/selection.ts';
 import { createEngine } from '../../../../src/engine/engine.ts';

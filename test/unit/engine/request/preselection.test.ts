@@ -1,9 +1,7 @@
 /**
  * What "Select all" proposes for OCP hz, through the engine's port. An open request has locked `payments`, and a
- * request may contain at most 50 clusters.
- *
- * A metadata cluster holds OCP's own data, and is never proposed. The name `ocp_meta`, of a cluster or of one of its
- * tenants, makes it a suspect. Tenants are read only for the clusters that would otherwise be proposed.
+ * request may contain at most 50 clusters. The name `ocp_meta`, of a cluster or of one of its tenants, makes it a
+ * suspect.
  */
 import { describe, expect, it, vi } from 'vitest';
 import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';

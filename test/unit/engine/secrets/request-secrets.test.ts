@@ -1,9 +1,9 @@
 /**
  * How long the secrets of a request are kept. By default, it migrates `payments` and then `loyalty` from OCP hz to OCP
- * sh. `key` encrypts the credential files, and `hosts` has the settings with which an OCP adds hosts in a takeover.
+ * sh.
  *
- * Each cluster's credential file is delivered when its migration starts. The key is needed while an unfinished migration
- * lacks one, a cluster's passwords until its migration ends, and `hosts` while a takeover may still come.
+ * Each cluster's credential file is delivered when its migration starts. The key is needed while an unfinished
+ * migration lacks one, a cluster's passwords until its migration ends, and `hosts` while a takeover may still come.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,9 +1,7 @@
 /**
  * The precheck of OCP sh right before it takes over `payments`, which is proxied and has three hosts, 10.0.0.1 to
- * 10.0.0.3. An objection is definite, or only probable: a host that is down may look like a wrong password.
- *
- * The hosts are tried in order until one passes or gets a definite objection. A stored password is deleted only if OCP has
- * definitely rejected it. Without `readPassword`, there is no password command.
+ * 10.0.0.3. The hosts are tried in order until one passes or gets a definite objection. A stored password is deleted
+ * only if OCP has definitely rejected it.
  */
 
 import { isEqual, mapValues, omit, pickBy } from 'es-toolkit';

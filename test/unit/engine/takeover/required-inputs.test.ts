@@ -1,9 +1,7 @@
 /**
  * What the form and the recovery actions ask for, so that OCP sh can take clusters over. Every takeover needs the
- * root@sys password. A proxied cluster, which applications reach through an OBProxy, also needs that of proxyro@sys.
- *
- * `unlinked` lists the primaries that are not known to be proxied. A cluster's key is its name and its OceanBase ID, which
- * is 1002 for `orders` and its copies. No OBProxy is linked to a cluster, and none is proxied, unless a test says so.
+ * root@sys password. A proxied cluster, which applications reach through an OBProxy, also needs that of proxyro@sys. No
+ * OBProxy is linked to a cluster, and none is proxied, unless a test says so.
  */
 
 import { describe, expect, it, vi } from 'vitest';

@@ -1,9 +1,6 @@
 /**
  * Checking entered passwords with the precheck of OCP sh. It accepts the root password `payments-root` for `payments`,
- * and `loyalty-root` for `loyalty`. A guess is a wrong password that the user has entered; their number is limited.
- *
- * The result lists a wrong password under `wrongPasswords` if the dialog has an input for it, with `isOmitted` if it was
- * neither entered nor stored. Every other problem is under `rejections`.
+ * and `loyalty-root` for `loyalty`.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -1,9 +1,6 @@
 /**
- * How backup strategies are summarized and compared. By default, a strategy makes a full backup every Tuesday at
- * 02:15 +08:00, to the S3 bucket `bucket` with the access key `S3_KEY`.
- *
- * A summary lists the days, the time, any logs and retention, the storage's type and location, and any pause. OCP masks
- * a key with asterisks. A storage's location is its type, its whole URL, and its key's endpoint and app ID.
+ * How backup strategies are summarized and compared. By default, a strategy makes a full backup every Tuesday at 02:15
+ * +08:00, to the S3 bucket `bucket` with the access key `S3_KEY`.
  */
 import { describe, expect, it } from 'vitest';
 import type { BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';

@@ -1,7 +1,6 @@
 /**
  * Role checks against Slack's responses. An approver must be in the channel, be a full member of the workspace T0TEAM,
- * and belong to an approver group. Grace is all of that, unless a test changes a response. A check returns why it denies
- * the role, or `undefined`. A missing required field makes the result `unknown`, which never grants access.
+ * and belong to an approver group. Grace is all of that, unless a test changes a response.
  *
  * The approver groups are S0DBA, which a response to `usergroups.users.list` describes, and S0EMPTY, which has no
  * members. In Slack's terms, a guest `is_restricted`, and a single-channel guest `is_ultra_restricted`.

@@ -1,7 +1,6 @@
 /**
  * The conversion of a form to a request's spec, and back for New Request. By default, a cluster is `orders:1002` in OCP
- * hz, with the hosts 10.0.0.1 to 10.0.0.3. The second argument of `buildForm` is the target. Without one, the requester
- * takes the clusters over by hand. It is November 2, 2026. A cluster with another name, such as `crm:1002`, keeps that ID.
+ * hz, with the hosts 10.0.0.1 to 10.0.0.3. It is November 2, 2026.
  */
 import { assert, describe, expect, it } from 'vitest';
 import {

@@ -12,7 +12,9 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 describe('the limit on wrong passwords', () => {
-  /** Creates a limiter that has just counted this many wrong passwords of Ada's. An guess is wrong until it is undone. */
+  /**
+   * Creates a limiter that has just counted this many wrong passwords of Ada's. A guess is wrong until it is undone.
+   */
   function createLimiterAfter(wrongCount: number) {
     const limiter = createPasswordGuessLimiter();
     for (let count = 0; count < wrongCount; count += 1) limiter.startGuess('U0ADA');

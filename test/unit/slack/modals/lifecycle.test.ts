@@ -1,9 +1,7 @@
 /**
- * The submission and the update of a modal. User U1 has the modal V1 open, and `shown` lists the views that it has had.
- *
- * Slack needs an ack within three seconds. A submission that takes longer is acknowledged with a placeholder, and its
- * result follows as an update. Slack may apply an ack late, when it would overwrite that update. A submission that
- * succeeds is replaced by a confirmation, and its modal's session is deleted.
+ * The submission and the update of a modal. Slack needs an ack within three seconds. A submission that takes longer is
+ * acknowledged with a placeholder, and its result follows as an update. Slack may apply an ack late, when it would
+ * overwrite that update.
  */
 import type { ModalView } from '@slack/types';
 import { WebAPIPlatformError } from '@slack/web-api';

@@ -1,32 +1,10 @@
 /**
- * When a thread gets an alert, a reminder or an all-clear. Ada has requested migrations from OCP hz to OCP sh. There are
- * five, unless a test has another `size`: `single` is one cluster, and `pair` a primary with its standby. Grace has
- * approved them, and makes every later decision.
+ * When a thread gets an alert, a reminder or an all-clear. Ada has requested five migrations from OCP hz to OCP sh.
+ * Grace has approved them, and makes every later decision.
  *
- * Each line of a script is `step, step => result`. The steps happen, the thread is updated, and the result is compared.
- * Only the stored cursor survives between two lines, as in a restart.
- *
- * Steps apply to the current migration, which is the first until `next migration`. Each stored event takes 40 seconds.
- * - `15 min` is a wait. A negative one sets the clock back.
- * - `start` passes the checks, `move out` also leaves the cluster unmanaged, and `finish` takes it over. `migrate` does
- *   all of that, and goes on to the next migration.
- * - `hz down`, `sh down`, `task fails` and `no response` stall a migration. One that has not started is blocked instead.
- * - `blocked as …` is a failed check before the start. A `slow subtask` has run past its timeout, which is a warning.
- * - `retry`, `hand off` and `resume` are decisions. In `problem clears` and `give up`, Moveout acts by itself.
- * - `backups off`, `backups unknown`, `managed twice`, `unmanaged` and `fixed` are what a check finds after a migration.
- * - From `watchdog starts` on, two minutes without progress on an unmanaged cluster cause an alert.
- * - `restart` makes Moveout forget what it has only observed, such as a full disk.
- *
- * A result has these marks for each message:
- * - 🚨 is critical: a cluster may be in no OCP, or in two. ❌ is an error, ⚠️ a warning, ⏸️ a pause, and ✅ an all-clear.
- *   A failure is an error while its cluster is known to be in the source. The notice of a pause has the icon of the
- *   request as a whole, which is ⏸️ only if nothing else is wrong.
- * - `@operators` mentions Ada and Grace. `@admin` is added in reminders, and for a result that no one approved.
- * - `#channel`: the message also appears in the channel, as the first critical message of each alert does.
- *
- * Only what the request waits for gets reminders. The first is due after 15 minutes, and later ones hourly. An all-clear
- * is due once the problem has been gone for a minute. An alert that ends with a decision gets none, because the decision
- * has its own reply.
+ * Only what the request waits for gets reminders. The first is due after 15 minutes, and later ones hourly. An
+ * all-clear is due once the problem has been gone for a minute. An alert that ends with a decision gets none, because
+ * the decision has its own reply.
  */
 import { describe, expect, it } from 'vitest';
 import { renderReply } from '../../../../src/slack/views/thread/reply-blocks.ts';
@@ -37,7 +15,12 @@ import {
   testThreadScripts,
 } from '../../../support/views/thread-script.ts';
 
-/** Lists the marks of the alerts, reminders and all-clears that were posted since the last call. */
+/**
+ * Lists the marks of the alerts, reminders and all-clears that were posted since the last call. A failure is an error
+ * while its cluster is known to be in the source. The notice of a pause has the icon of the request as a whole, which
+ * is ⏸️ only if nothing else is wrong. The administrator is mentioned in reminders, and for a result that no one
+ * approved. The first critical message of each alert also appears in the channel.
+ */
 function listNewAlerts({ posts }: MemoryThread): string[] {
   return posts
     .splice(0)

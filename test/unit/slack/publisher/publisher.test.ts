@@ -2,25 +2,8 @@
  * The calls that the publisher makes to Slack, and how it copes when they fail. At 21:00, Ada has requested five
  * migrations, and asked Grace to approve them. The administrators are the user ADMIN and the group ONCALL.
  *
- * Each line of a script is `step, step (condition) => result`. The steps happen, and then the publisher runs once.
- * - `5 min` is a wait, and `0 min` only runs the publisher again. Other steps are what users decide, what happens to the
- *   current migration, or what a check finds after one (`backups unknown`, `unmanaged`, `managed twice`, `fixed`).
- *   `migrate` completes the current migration and goes on to the next. Unknown backups get a checklist, but no alert.
- * - A condition holds for its line only. `(edit|post: is_archived)` makes Slack reject every edit and every post with
- *   that code. `(status throws)` and `(bug in a reply)` are internal errors in the whole request, or in one reply.
- *
- * A result lists the calls that Slack has accepted, and then the outcome, as far as they match the test's `shows`.
- * - `post card`, `edit card`, `post progress`, `post alert ADA GRACE`: a message, followed by the users whom it mentions.
- *   An `event` is the reply to a stored event: the request for approval (GRACE), her approval (GRACE), or the result
- *   (ADA). A plain `reply` is the alert about an internal error.
- * - `DM to U0ADA`: a direct message. Its content is named only if it has both the result and the checklist.
- * - `urgent` or `routine`: whether the messages jump the queue.
- * - `again in 3 s`, `never again` or `failure`: when the publisher wants to run next, or that it has thrown.
- *
  * A run sends what is due in this order: the card, alerts, events, progress, the checklist, the result, and the daily
- * reminder. A failed call ends the run, unless it only reveals a deleted or locked message. An alert mentions the
- * requester, and then whoever has approved. The administrators follow in a reminder and for an internal error, but
- * not in the first alert about a blocked or stalled migration.
+ * reminder. A failed call ends the run, unless it only reveals a deleted or locked message.
  */
 import { WebAPIPlatformError, WebClient } from '@slack/web-api';
 import { describe, expect, it, vi } from 'vitest';
@@ -42,7 +25,20 @@ interface PublisherCase {
   readonly script: string;
 }
 
-/** Returns a function that publishes the request under a condition, and lists the accepted calls and the outcome. */
+/**
+ * Returns a function that publishes the request under a condition, and lists the accepted calls and the outcome.
+ *
+ * A condition holds for its line only. `(edit|post: is_archived)` makes Slack reject every edit and every post with
+ * that code. `(status throws)` and `(bug in a reply)` are internal errors in the whole request, or in one reply.
+ *
+ * The list has these entries:
+ * - `post card`, `edit card`, `post progress`, `post alert ADA GRACE`: a message, followed by the users whom it
+ *   mentions. An `event` is the reply to a stored event: the request for approval (GRACE), her approval (GRACE), or the
+ *   result (ADA). A plain `reply` is the alert about an internal error.
+ * - `DM to U0ADA`: a direct message. Its content is named only if it has both the result and the checklist.
+ * - `urgent` or `routine`: whether the messages jump the queue.
+ * - `again in 3 s`, `never again` or `failure`: when the publisher wants to run next, or that it has thrown.
+ */
 function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
   let condition = '';
   let cursor: Cursor = { postedSeq: 0 };

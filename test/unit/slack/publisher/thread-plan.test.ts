@@ -1,16 +1,7 @@
 /**
  * A thread's progress messages, checklist and daily reminder. Its alerts are in `alerts.test.ts`. At 21:00, Ada has
- * requested migrations from OCP hz to OCP sh, and Grace has approved them. There are five, unless a test has another
- * `size`: `single` is one cluster, `pair` a primary with its standby, and `large` 50 clusters.
- *
- * Each line of a script is `step, step => result`. The steps happen, the thread is updated, and the result is compared.
- * Only the stored cursor survives between two lines, as in a restart. Each group says how it writes its results.
- *
- * - `15 min` is a wait. Each stored event takes 40 seconds, and so a whole migration about ten minutes.
- * - `start` begins the current migration, `move out` also leaves its cluster unmanaged, and `finish` takes that over.
- *   `migrate` does all of that, and goes on to the next migration. The credential import stays open as a follow-up.
- * - `backups off`, `backups unknown`, `unmanaged` and `fixed` are what a check finds after a migration.
- * - `(locked)` or `(deleted)` is why Slack refuses to edit any message during that line.
+ * requested five migrations from OCP hz to OCP sh, and Grace has approved them. Each stored event takes 40 seconds, and
+ * so a whole migration about ten minutes.
  */
 import { describe } from 'vitest';
 import type { MemoryThread } from '../../../support/views/memory-thread.ts';

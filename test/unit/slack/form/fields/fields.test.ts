@@ -57,7 +57,7 @@ function submit(changes: Record<string, InputValue>, shown = form) {
 
 describe('a submitted form', () => {
   it('is split into values and secrets if it is valid, with the reason trimmed and the secrets as typed', () => {
-    // The box `canary` asks for a pause after the first migration. All hosts are checked, so none is retained.
+    // All hosts are checked, so none is retained.
     expect(submit({ canary: { options: ['yes'] } })).toEqual({
       rejectedIds: [],
       values: {
