@@ -27,7 +27,6 @@ export function createEngine(context: EngineContext): Engine {
   const display = { ...context, ocps: cachingClients };
 
   return {
-    // Requests, and what users do with them.
     loadRequest: (id) => requestStore.read(id),
     requireRequest: (id) => requireRequest(context, id),
     loadOpenRequests: () => loadOpenRequests(context),
@@ -41,12 +40,11 @@ export function createEngine(context: EngineContext): Engine {
     prepareAction: (...args) => prepareAction(context, ...args),
     handleAction: (...args) => handleAction(context, ...args),
 
-    // Follow-ups. A stored file that cannot be read is skipped, so their list may then be incomplete.
     hasSkippedRecords: () => requestStore.hasSkippedActive() || requestStore.hasSkippedArchived(),
     checkFollowUps: () => checkFollowUps(context),
     assessOcp: (ocpName) => assessOcp(context, getOcpByName(context, ocpName)),
 
-    // What the form and the lists need from the OCPs. The facts are for the preflight checks, so they are not cached.
+    // The facts are for the preflight checks, so they are not cached.
     ocps,
     fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),

@@ -9,11 +9,10 @@ const RECENT_WINDOW_MS = 2 * 60_000;
 /** An error that has not occurred for this long is logged like a new one. */
 const DEDUPLICATION_WINDOW_MS = 10 * 60_000;
 
-/** The internal errors of this process. */
 export interface InternalErrors extends ErrorReporter {
   /** Runs one reconciliation of a request, and reports and rethrows its error. */
   track<T>(queueName: QueueName, requestId: string, reconcile: () => Promise<T>): Promise<T>;
-  /** Whether the latest attempt to reconcile the request ended with an internal error. */
+  /** Whether the latest reconciliation of the request ended with an internal error. */
   isBlocking(requestId: string): boolean;
   /** Whether any internal error occurred in the last two minutes. */
   isRecent(): boolean;
@@ -85,7 +84,6 @@ export function createInternalErrors({
     if (isFailing) queues.add(queueName);
     else queues.delete(queueName);
 
-    // A request has an entry only while one of its queues is failing.
     if (queues.size > 0) failingQueues.set(requestId, queues);
     else failingQueues.delete(requestId);
 
@@ -102,8 +100,8 @@ export function createInternalErrors({
       } catch (error) {
         report(queueName, error, { request: requestId });
 
-        // An operational error, such as an outage of the storage, is no bug, so the card must not report it as one.
-        // A `RequestNotBuiltError` is left off the card too. It is also an OCP call that was not sent, which a migration
+        // An operational error, such as an outage of the storage, is no bug, so the card must not report it as one. A
+        // `RequestNotBuiltError` is left off the card too. It is also an OCP call that was not sent, which a migration
         // shows as a delay, with the error's own explanation.
         setFailing(requestId, queueName, !(error instanceof OperationalError));
         throw error;

@@ -7,7 +7,6 @@ export interface Clocks {
   readonly monotonicClock: Clock;
 }
 
-/** Returns the wall-clock time `ms` milliseconds from now. */
 export function getTimeAfter({ clock }: Pick<Clocks, 'clock'>, ms: number): Date {
   return new Date(clock.now().getTime() + ms);
 }

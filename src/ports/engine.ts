@@ -23,7 +23,9 @@ import type { OpenResult, StoredRequest } from './storage.ts';
 /** How long a slash command waits for one OCP. */
 export const COMMAND_TIMEOUT_MS = 5_000;
 
-/** If OCP cannot be read, the report is `stale`: its task has the last observed state, and `error` is what was thrown. */
+/**
+ * If OCP cannot be read, the report is `stale`: its task has the last observed state, and `error` is what was thrown.
+ */
 export type TaskReportResult =
   | (TaskReport & { readonly kind: 'current' })
   | (TaskReport & { readonly kind: 'stale'; readonly error: unknown });

@@ -3,7 +3,6 @@ import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { CredentialFile } from './ocp-client.ts';
 
-/** Looks up Slack users and their roles. */
 export interface UserDirectory {
   /**
    * Returns why a user lacks a role, or `undefined` if they have it. Never throws: a Slack error yields

@@ -40,7 +40,6 @@ export interface CurrentLocations {
   readonly isOperationOcpUnreachable?: boolean;
 }
 
-/** What decides whether a request offers an action. */
 interface ActionContext {
   readonly request: MigrationRequest;
   /** The migration that has left the source, if there is one. */
@@ -50,7 +49,6 @@ interface ActionContext {
   readonly hasPending: boolean;
 }
 
-/** What an action's events are made from. */
 interface ActionSubmission {
   /** What the user typed, or an empty string. */
   readonly reason: string;
@@ -64,7 +62,6 @@ interface ActionSubmission {
   readonly observations: ReadonlyMap<number, CurrentLocations>;
 }
 
-/** One row of {@link ACTIONS}. */
 interface ActionRule {
   /** An approver cannot be the requester. An operator is anyone who may request or approve. */
   readonly role: 'approver' | 'operator';
@@ -167,13 +164,14 @@ export function getAvailableActions(
   return ACTION_KINDS.filter((kind) => ACTIONS[kind].isAvailable(context));
 }
 
-/** Whether the OCPs must be observed before an action is confirmed, because another one may manage the cluster by now. */
+/**
+ * Whether the OCPs must be observed before an action is confirmed, because another one may manage the cluster by now.
+ */
 export function needsOcpCheck(request: MigrationRequest, kind: ActionKind): boolean {
   const observed = ACTIONS[kind].listObserved?.(request) ?? [];
   return observed.some((index) => findCompetingOcp(getMigration(request, index), kind) !== undefined);
 }
 
-/** Lists the index of the migration that the recovery actions apply to, or nothing if none is in progress. */
 function listActiveIndex(request: MigrationRequest): number[] {
   const index = findActiveMigrationIndex(request);
   return index === undefined ? [] : [index];
@@ -233,14 +231,11 @@ function toRecoveryEvent(
   waivedOcps: readonly string[],
   observation?: CurrentLocations,
 ): RecoveryChosenEvent {
-  // The migration goes on from what was observed at the click. `locations` is merged into the recorded ones, so an
-  // empty object changes nothing. `clusters` replaces the move-out order, because primary and standby may have switched
-  // roles.
+  // The move-out order is replaced too, because primary and standby may have switched roles.
   const locations = observation?.locations ?? {};
   const clusters = [...(observation?.clusters ?? migration.clusters)];
   let event: RecoveryChosenEvent = { type: 'recovery-chosen', action, locations, clusters };
 
-  // Skip Failed Step skips every failed subtask for which OCP allows that.
   if (action === 'skip') event = { ...event, skip: listSkippableSubtasks(migration).map(({ id }) => id) };
   if (waivedOcps.length > 0) event = { ...event, waivedOcps };
 

@@ -1,5 +1,3 @@
-/** Decides the result of a user's action: events to store, or a denial. */
-
 import type { ActionKind, EventBody, RequestSpec } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import { includesFollowUp, isDue } from '../follow-up/follow-up.ts';
@@ -27,7 +25,6 @@ export interface ActionInput {
   readonly unreachableOcps?: readonly string[] | undefined;
 }
 
-/** Why an action was not taken. */
 export type Denial =
   | PermissionDenial
   | 'stale-card'
@@ -56,8 +53,7 @@ export function createVersionToken({ migrations }: MigrationRequest, kind: Actio
 
   const activeIndex = findActiveMigrationIndex({ migrations }) ?? '';
 
-  // Each migration gets one character, because Slack allows only 150 in a menu option's value: `h` (halted) if it is
-  // blocked or stalled, `w` (waiting) if it has yet to start, and `-` if it runs or has ended.
+  // Each migration gets one character, because Slack allows only 150 in a menu option's value.
   const letters = migrations.map((migration) => {
     if (migration.stallReason !== undefined) return 'h';
     return isPending(migration) ? 'w' : '-';
@@ -85,7 +81,6 @@ export function decideAction(
   const permissionDenial = checkPermission(request.spec.requester, kind, actor);
   if (permissionDenial !== undefined) return { kind: 'denied', denial: permissionDenial };
 
-  // The user must have decided about the situation as it is now.
   const activeIndex = findActiveMigrationIndex(request);
   const activeObservation = activeIndex === undefined ? undefined : observations.get(activeIndex);
   if (hasChangedSinceShown(request, action, activeObservation)) {
@@ -103,21 +98,18 @@ export function decideAction(
   const availableActions = getAvailableActions(request, activeObservation?.locations);
   if (!availableActions.includes(kind)) return { kind: 'denied', denial: 'action-unavailable' };
 
-  // Only those of the selected follow-ups that are still open, and due, can be closed.
   const dueFollowUps = listFollowUps(request).filter(isDue);
   const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(dueFollowUps, followUp));
   if (kind === 'close-follow-ups' && followUps.length === 0) {
     return { kind: 'denied', denial: 'action-unavailable' };
   }
 
-  // A rejection needs a reason, and so does closing a follow-up against what Moveout observes.
   const reason = action.reason?.trim() ?? '';
   const isReasonRequired =
     kind === 'reject' || followUps.some((followUp) => needsReason(followUp, request.spec));
   if (isReasonRequired && reason === '') return { kind: 'denied', denial: 'reason-missing' };
 
-  // The confirmation dialog names the unreachable OCPs that may already manage a cluster. By confirming, the user has
-  // agreed to go on without them.
+  // By confirming, the user has agreed to go on without the OCPs that the dialog named.
   const waivedOcps = action.unreachableOcps ?? [];
   const events = ACTIONS[kind].toEvents(request, { reason, followUps, coversRest, waivedOcps, observations });
 

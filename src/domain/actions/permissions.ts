@@ -5,8 +5,8 @@ import type { ActionKind } from '../events/events.ts';
 import { ACTIONS } from './actions.ts';
 
 /**
- * A role that a user can be checked for. A `member` belongs to the workspace, but not necessarily the
- * channel.
+ * A role that a user can be checked for. A `member` may run `/moveout help` and `/moveout doctor`, and need not be in
+ * the channel. A `viewer` may look at requests, even as a guest.
  */
 export type UserRole = 'requester' | 'approver' | 'viewer' | 'member';
 
@@ -60,16 +60,12 @@ export async function checkRoleMembership(
   allowlist: Allowlist | undefined,
   membership: Membership,
 ): Promise<RoleDenial | undefined> {
-  // A member may run `/moveout help` and `/moveout doctor`, and needs only a full account in the workspace. A viewer
-  // may look at requests, and needs only to be in the channel, even as a guest.
   if (role === 'member') return (await membership.isFullMember()) ? undefined : 'not-full-member';
   if (role === 'viewer') return (await membership.isInChannel()) ? undefined : 'not-in-channel';
 
-  // Requesters and approvers need both.
   if (!(await membership.isInChannel())) return 'not-in-channel';
   if (!(await membership.isFullMember())) return 'not-full-member';
 
-  // If there is an allowlist, it must also name the user or one of their groups.
   if (allowlist === undefined || allowlist.users.includes(userId)) return undefined;
   const inGroups = await Promise.all(allowlist.groups.map((id) => membership.isInGroup(id)));
   return inGroups.includes(true) ? undefined : 'not-on-allowlist';
@@ -84,12 +80,9 @@ export function checkPermission(
   const { id, isAdmin, approverDenial, requesterDenial } = actor;
   const isOwn = id === requester;
 
-  // Approving and rejecting take an approver, and no one may decide about their own request.
   if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : approverDenial;
 
-  // Every other action takes an operator. The request's own requester and the administrators always count as
-  // operators. So does anyone who may request or approve (they have no denial for that role), so that whoever is on
-  // call can recover a migration.
+  // Anyone who may request or approve is an operator, so that whoever is on call can recover a migration.
   if (isOwn || isAdmin || approverDenial === undefined || requesterDenial === undefined) return undefined;
 
   // If Slack could not tell whether the user is an approver, they may be one, so that failure is the reason to give.

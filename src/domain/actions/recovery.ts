@@ -53,7 +53,6 @@ export function listRecoveryActions(
   const areAllInSource = clusters.every((key) => currentLocations[key] === 'source');
   if (migration.operation.kind === 'none' && hadLeft && areAllInSource) return [];
 
-  // The operator can try the same step again, return the clusters to the source, or send them on as approved.
   const actions: RecoveryAction[] = [];
   if (canRepeatStep(migration, currentLocations)) actions.push(RETRY_BY_STALL[stallReason] ?? 'retry');
   if (canRollBack(migration, currentLocations)) actions.push('roll-back');
@@ -61,7 +60,6 @@ export function listRecoveryActions(
   return actions;
 }
 
-/** Whether the step on which a migration has stalled may be tried again. */
 function canRepeatStep({ operation }: MigrationState, locations: ClusterLocations): boolean {
   if (operation.kind === 'none') return true;
 
@@ -74,7 +72,6 @@ function canRepeatStep({ operation }: MigrationState, locations: ClusterLocation
   return intent.kind === 'takeover' && locations[intent.cluster] !== intent.role;
 }
 
-/** Whether a stalled migration may return its clusters to the source. */
 function canRollBack(migration: MigrationState, locations: ClusterLocations): boolean {
   const { destination, clusters, operation } = migration;
 
@@ -143,12 +140,9 @@ export function findTakeoverNeedingInput(
   kind: ActionKind,
   request: MigrationRequest,
 ): UpcomingTakeover | undefined {
-  // Retry for blocked migrations concerns those that have yet to start, whose precheck may have rejected a
-  // credential.
   if (kind === 'retry-blocked') return findTakeoverBlockedByCredentials(request);
 
-  // Any other action concerns the active migration. Credentials are for a takeover, so it needs input only while a
-  // cluster is unmanaged (its location is `none`) and thus awaits one.
+  // Credentials are for a takeover, which only an unmanaged cluster awaits.
   const migration = findActiveMigration(request);
   if (migration === undefined || !Object.values(migration.knownLocations).includes('none')) return undefined;
 

@@ -8,7 +8,6 @@ export type PermanentObstacle = z.infer<typeof permanentObstacleSchema>;
 
 /** The facts that decide whether a backup strategy can be recreated. They contain no secrets. */
 export interface StrategyTraits {
-  /** The key of its scope; see `backup-scope.ts`. */
   readonly scope: string;
   /** For this and the following fields, see `BackupStrategy`. */
   readonly summary?: string;

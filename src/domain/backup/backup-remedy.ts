@@ -20,8 +20,8 @@ export function listBackupRemedies(missing: readonly { readonly state: StrategyS
 }
 
 /**
- * Returns what an operator can do about a strategy in this state; `undefined` if nothing is wrong with it, because it is
- * done or only has not been sent yet.
+ * Returns what an operator can do about a strategy in this state; `undefined` if nothing is wrong with it, because it
+ * is done or only has not been sent yet.
  */
 function findRemedy(state: StrategyState): BackupRemedy | undefined {
   switch (state.kind) {
@@ -30,14 +30,11 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
     case 'unneeded':
     case 'unsent':
     case 'held-back':
-      // The cluster's strategy is `unneeded` if every tenant has its own. It is `held-back` while Moveout is still
-      // trying to create a tenant's strategy, and that one then has the remedy.
       return undefined;
     case 'not-ready':
     case 'rejected':
     case 'unlisted':
-      // OCP was not ready for the strategy, has rejected it, or has accepted it without listing it. In each case OCP
-      // lists nothing, so the strategy can be sent again.
+      // OCP lists nothing in these states, so the strategy can be sent again.
       return 'retry-backups';
     case 'task-failed':
       // Moveout never sends a strategy that OCP lists. If the failed task has left one, only that task can finish it.
@@ -46,13 +43,10 @@ function findRemedy(state: StrategyState): BackupRemedy | undefined {
     case 'task-running':
       return 'await-task';
     case 'manual':
-      // Only the console can create it, for example because OCP has masked its storage key.
       return 'create-strategy';
     case 'paused':
-      // It exists, but its schedule was active before the move and is now off.
       return 'enable-schedule';
     case 'unreadable':
-      // Moveout cannot tell whether it is missing, so someone must look in the console.
       return 'check-strategy';
     case 'no-response':
       return 'check-ocp';

@@ -5,7 +5,9 @@
  * A tenant's key is its name. The others cannot collide with tenant names, which contain no spaces.
  */
 
-/** The cluster's own strategy, one tenant's, those of all tenants, or a strategy's second copy (OCP's secondary backup). */
+/**
+ * The cluster's own strategy, one tenant's, those of all tenants, or a strategy's second copy (OCP's secondary backup).
+ */
 export type BackupScope =
   | { readonly kind: 'cluster' }
   | { readonly kind: 'tenant'; readonly name: string }

@@ -5,7 +5,6 @@ import { naturalCollator } from '../../lib/text.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { HostRef } from './cluster-spec.ts';
 
-/** Identifies a cluster. `name:obClusterId` is the same in every OCP, while `id` is specific to `ocp`. */
 export type ClusterIdentity = Pick<ClusterSummary, 'ocp' | 'id' | 'name' | 'obClusterId'>;
 
 /** A cluster as it appears in an OCP's cluster list. */
@@ -68,7 +67,6 @@ export interface Cluster extends ClusterSummary {
 /** The statuses in which OCP allows a cluster to move out ("Migrate a cluster"). */
 export const STABLE_STATUSES = ['RUNNING', 'STOPPED', 'UNAVAILABLE'];
 
-/** Whether the cluster's status allows a move-out. */
 export function hasStableStatus({ status }: Pick<ClusterSummary, 'status'>): boolean {
   return STABLE_STATUSES.includes(status);
 }
@@ -171,7 +169,6 @@ export function findSimilarClusters(listings: readonly OcpListing[], input: stri
 
 const MAX_EDIT_DISTANCE = 2;
 
-/** Whether `input` differs from `name` by no more than a typo. */
 export function isLikelyTypo(input: string, name: string): boolean {
   return leven(input, name) <= MAX_EDIT_DISTANCE;
 }

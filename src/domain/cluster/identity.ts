@@ -24,7 +24,6 @@ export function isSameCluster(
   cluster: ClusterSpec | AddressedCluster,
   other: ClusterSpec | AddressedCluster,
 ): boolean | undefined {
-  // A different name or a different OceanBase ID rules a match out. An ID that OCP does not report does not.
   if (!mayHaveKey(other, getClusterKey(cluster))) return false;
 
   const otherAddresses = listServerAddresses(other);

@@ -1,7 +1,10 @@
 /** Recognizes a cluster that probably stores its OCP's own data. OCP's API does not say which one does. */
 import type { ClusterSummary } from './cluster.ts';
 
-/** The names in OceanBase's installer examples, and the defaults of `oceanbase/obdeploy`. An installation may use others. */
+/**
+ * The names in OceanBase's installer examples, and the defaults of `oceanbase/obdeploy`. An installation may use
+ * others.
+ */
 const METADATA_NAMES = ['ocp_meta', 'ocp_monitor', 'meta_tenant', 'monitor_tenant'];
 
 /** Whether a cluster looks like a metadata cluster. `tenant` names the tenant that suggests it, if any. */

@@ -1,7 +1,6 @@
 import { formatHostName, type NamedHost } from './cluster.ts';
 import type { ClusterSpec, HostRef } from './cluster-spec.ts';
 
-/** Lists all hosts in a cluster's spec, whether they are retained or deleted. */
 export function listSpecHosts({ retainedHosts, hostsToDelete }: ClusterSpec): readonly HostRef[] {
   return [...retainedHosts, ...hostsToDelete];
 }

@@ -49,12 +49,11 @@ const DEFAULT_TIMEOUT_SECONDS = 1_800;
 /**
  * Returns since when an unfinished task has been at its current step, if that exceeds the step's time limit.
  *
- * @param notBefore When the migration last changed, for example by a retry. The step is timed from then at the earliest,
- * because a retried subtask may keep its first start time.
+ * @param notBefore When the migration last changed, for example by a retry. The step is timed from then at the
+ * earliest, because a retried subtask may keep its first start time.
  * @returns A time in ISO 8601; `undefined` if the task is not slow.
  */
 export function findSlowSince(task: Task, notBefore: string | undefined, now: Date): string | undefined {
-  // Only a task that may still be running can be slow. That includes one whose status Moveout does not recognize.
   if (task.state !== 'running' && task.state !== 'unknown') return undefined;
 
   // A subtask that has started is timed from then, against its own limit. Otherwise, the step began when the last
@@ -69,7 +68,6 @@ export function findSlowSince(task: Task, notBefore: string | undefined, now: Da
     progressTimes.push(...task.subtasks.map(({ finishTime }) => finishTime));
   }
 
-  // The latest sign of progress counts.
   const sinceMs = Math.max(...progressTimes.map(toEpochMs));
   const isSlow = now.getTime() - sinceMs >= limitSeconds * 1_000;
   return isSlow ? new Date(sinceMs).toISOString() : undefined;

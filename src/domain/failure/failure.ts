@@ -28,10 +28,11 @@ const failureKindSchema = z.enum([
   'host-check-failed',
   'no-backup-strategy',
 ]);
-/** The causes of failure that Moveout distinguishes. */
 export type FailureKind = z.infer<typeof failureKindSchema>;
 
-/** `definite`: an error code or HTTP status has this one meaning. `probable`: a guess from text or an ambiguous code. */
+/**
+ * `definite`: an error code or HTTP status has this one meaning. `probable`: a guess from text or an ambiguous code.
+ */
 const certaintySchema = z.enum(['definite', 'probable']);
 
 /** The cause of an OCP error, and how certain it is. Moveout never deletes a secret on a guess. */
@@ -86,7 +87,6 @@ const failedSubtaskSchema = z.object({
   isOffline: flagSchema,
   prohibitSkip: flagSchema,
 });
-/** A failed subtask of an OCP task, as events store it. */
 export type FailedSubtask = Readonly<z.infer<typeof failedSubtaskSchema>>;
 
 export const taskFailureSchema = z.object({

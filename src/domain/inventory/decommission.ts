@@ -1,5 +1,3 @@
-/** Works out what is left in an OCP, and whether it can be decommissioned. */
-
 import { difference, uniq } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import {
@@ -51,14 +49,11 @@ export function listRemainingResources(
   { proxies, arbitration = [], hosts }: OcpResources,
   formerClusters: readonly FormerCluster[] = [],
 ): RemainingResources {
-  // The list also has entries of clusters that the OCP does not manage: Moved Out records, and unfinished takeovers
-  // of clusters that another OCP manages. Only the latter are reported as stale here.
   const isStale = (entry: ClusterSummary) => isStaleRecord(entry, formerClusters);
   const clusters = listed.filter((entry) => !isMovedOut(entry) && !isStale(entry));
   const staleRecords = listed.filter(isStale).map(getClusterKey);
 
-  // The hosts report what runs on them, which reveals clusters and OBProxies that are missing from the lists. They name
-  // a cluster by its key, such as `payments:1`.
+  // The hosts report what runs on them, which reveals clusters and OBProxies that are missing from the lists.
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
   const hostedNames = hosts
     .flatMap(({ services }) => services.filter(isClusterOrProxy))
@@ -66,7 +61,6 @@ export function listRemainingResources(
   const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const hidden = difference(uniq(hostedNames), listedNames);
 
-  // A host without a cluster is traced by its address to the cluster that used to run on it, if that is known.
   const idleHosts = hosts
     .filter((host) => listHostedClusters(host).length === 0)
     .map(({ name, address }) => ({
@@ -83,7 +77,6 @@ interface StrayCluster {
   readonly ocps: readonly string[];
 }
 
-/** A cluster, and a request that includes it. */
 interface ClusterInRequest {
   readonly request: MigrationRequest;
   readonly cluster: ClusterSpec;
@@ -101,8 +94,7 @@ export function findStrayClusters(
 ): StrayCluster[] {
   const strays: StrayCluster[] = [];
   for (const { request, cluster } of listRequestedClusters(ocpName, requests)) {
-    // Find the OCPs that manage the cluster. One whose takeover is unfinished does not. For an entry that lacks its ID
-    // or addresses, `isSameCluster` returns `undefined`. It may be this cluster, and counts.
+    // An entry that lacks its ID or addresses may be this cluster, so it counts.
     const ocpNames = listed
       .filter((entry) => entry.status !== 'TAKINGOVER' && isSameCluster(cluster, entry) !== false)
       .map((entry) => entry.ocp);
@@ -140,7 +132,6 @@ function listRequestedClusters(ocpName: string, requests: readonly MigrationRequ
   return uniq(entriesFromOcp.map(findNewestEntry));
 }
 
-/** Decides whether an OCP can be decommissioned. */
 export function assessDecommission(
   facts: Omit<DecommissionAssessment, 'verdict' | 'progress' | 'listings'>,
 ): DecommissionAssessment['verdict'] {
@@ -150,9 +141,8 @@ export function assessDecommission(
   // A request that is open or has a follow-up still needs the OCP. A stored record that cannot be read may be one.
   if (hasSkippedRecords || unsettledRequests.length > 0) return 'no';
 
-  // A single cluster may be the OCP's metadata cluster, which has to stay. Everything else must go first. Arbitration
-  // services that could not be read (`isArbitrationUnknown`) do not change the verdict, because the permission to read
-  // them is optional. The report then tells the user to check for them in the console.
+  // A single cluster may be the OCP's metadata cluster, which has to stay. Unreadable arbitration services do not
+  // change the verdict, because the permission to read them is optional.
   const hasOtherResources = proxies.length > 0 || arbitration.length > 0 || hidden.length > 0;
   if (hasOtherResources || clusters.length > 1) return 'no';
 

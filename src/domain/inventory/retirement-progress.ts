@@ -1,5 +1,3 @@
-/** Counts how many of an OCP's clusters have been migrated, across all requests. */
-
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey, listManagedClusters, type OcpListing } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
@@ -38,9 +36,7 @@ export function countRetirementProgress(
   const isReadable = listings.some((listing) => listing.ocp === ocpName && listing.kind === 'readable');
   if (!isReadable) return { kind: 'unknown', ocp: ocpName };
 
-  // The total consists of the clusters that are still there and can move, and of those that have departed. `listed`
-  // covers all OCPs, because an entry that an unfinished takeover has left behind is known to be stale only if another
-  // entry shows the cluster as managed.
+  // All OCPs' entries are needed, because only another entry can show that one is stale.
   const listed = listManagedClusters(listings);
   const remaining = listed.filter((cluster) => cluster.ocp === ocpName && !isStaleRecord(cluster, listed));
   const movable = remaining.filter((cluster) => !looksLikeMetadataCluster(cluster));
@@ -52,8 +48,7 @@ export function countRetirementProgress(
   const departed: Departure[] = [];
   for (const departure of departures) {
     const counted = [...remaining, ...departed.map(({ cluster }) => cluster)];
-    // A departure is skipped if the OCP still lists its cluster, or a newer request has counted it. For an entry
-    // without an ID or addresses, `isSameCluster` returns `undefined`. It may be this cluster, so that is skipped too.
+    // An entry that lacks its ID or addresses may be this cluster, so the departure is then skipped too.
     const mayBeCounted = counted.some((other) => isSameCluster(departure.cluster, other) !== false);
     if (!mayBeCounted) {
       departed.push(departure);
@@ -64,7 +59,6 @@ export function countRetirementProgress(
   return { kind: 'counted', ocp: ocpName, done, total: departed.length + movable.length };
 }
 
-/** Lists the clusters that a request has taken out of its source, or is going to. */
 function listDepartures(request: MigrationRequest): Departure[] {
   // Even after its migration, a cluster has not arrived while it has an open follow-up about its location, or about a
   // hand-off that an operator is still finishing. Once those are gone, a handed-off cluster counts as arrived.
@@ -75,7 +69,6 @@ function listDepartures(request: MigrationRequest): Departure[] {
   const departures: Departure[] = [];
   for (const migration of request.migrations) {
     for (const cluster of migration.clusterSpecs) {
-      // A cluster that meets neither condition was rolled back or never migrated. It is in the source, and is left out.
       if (isUnfinished(migration) || unplacedKeys.includes(getClusterKey(cluster))) {
         departures.push({ cluster, hasArrived: false });
       } else if (hasSucceeded(migration) || migration.outcome === 'handed-off') {

@@ -20,7 +20,6 @@ export const MAX_CLUSTERS_PER_REQUEST = 50;
 /** The clusters of one migration: any standbys, and then their primary. */
 type MigrationClusters = ClusterSummary[];
 
-/** Several migrations, each as the list of its clusters. */
 type ClusterGroups = MigrationClusters[];
 
 /** Why "Select all" leaves a migration out. */
@@ -77,13 +76,11 @@ export function partitionByEligibility(
   listed: readonly ClusterSummary[],
   requests: readonly MigrationRequest[],
 ): { eligible: ClusterGroups; ineligible: OmittedMigration[] } {
-  // A cluster that an earlier request has locked cannot join a new one.
   const lockKeys = requests.flatMap(listLockKeys);
 
   // An OCP may keep listing a cluster that has moved out. There is nothing left to migrate, so it is in neither result.
   const candidates = listed.filter((cluster) => !isMovedOut(cluster));
 
-  // Every candidate counts as chosen, and may also be another one's standby, so the list is passed twice.
   const eligible: ClusterGroups = [];
   const ineligible: OmittedMigration[] = [];
   for (const migration of groupWithStandbys(candidates, candidates)) {
@@ -130,8 +127,7 @@ export function orderMigrations(
   });
   const ordered = sortBy(smallestFirst, (migration) => (migration === canary ? 0 : 1));
 
-  // Each migration starts as a group of its own, and every shared host or OBProxy pulls its groups together. Hosts are
-  // merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
+  // Hosts are merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
   let groups = ordered.map((migration) => [migration]);
   for (const neighborKeys of [...clusterKeysByHost, ...clusterKeysByProxy]) {
     if (neighborKeys.length > 1) groups = mergeNeighborGroups(groups, neighborKeys);
@@ -158,7 +154,6 @@ function getPrimaryKey(migration: MigrationClusters): string {
   return migration.map(getClusterKey).at(-1) ?? '';
 }
 
-/** Whether one of a migration's clusters has one of these keys. */
 export function containsAnyCluster(migration: readonly ClusterSummary[], keys: readonly string[]): boolean {
   return migration.some((cluster) => keys.includes(getClusterKey(cluster)));
 }

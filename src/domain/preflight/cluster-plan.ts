@@ -1,5 +1,3 @@
-/** Builds and queries the spec of a cluster: its hosts, status and warnings as the approvers see them. */
-
 import { coversBackupScope } from '../backup/backup-scope.ts';
 import {
   type Cluster,
@@ -30,12 +28,9 @@ export function createClusterSpec(
 ): ClusterSpec {
   const { cluster } = facts;
 
-  // Decide what happens to each host. It is deletable if nothing else is known or suspected to run on it, and is
-  // deleted if the requester has also checked it.
   const hostsToDelete: HostRef[] = [];
   const retainedHosts: HostRef[] = [];
   for (const host of sortHosts(cluster)) {
-    // The spec is stored, and a stored flag is either `true` or absent.
     const hostRef: HostRef = { ...host, isOffline: isOffline(host) ? true : undefined };
     const disposition = classifyHost(host, facts);
     const isDeletable = disposition.kind === 'delete';
@@ -47,7 +42,6 @@ export function createClusterSpec(
       // must cover an unchecked offline host too, in case it comes back.
       retainedHosts.push({ ...hostRef, deleteIfOnline: true });
     } else if (disposition.kind === 'unknown') {
-      // An unreadable OCP may run something else on the host. The flag tells it from a host that is known to be in use.
       retainedHosts.push({ ...hostRef, isUseUnknown: true });
     } else {
       // The host is in use, or is unchecked in a request without a target. With one, no online host can be unchecked.
@@ -59,8 +53,7 @@ export function createClusterSpec(
   const findings = runPreflight(facts, plan);
   const warnings = findings.filter((finding) => finding.level === 'warning').map(({ warning }) => warning);
 
-  // A rollback adds the deleted hosts to the source again, for which the source needs an SSH credential. There is no
-  // warning if it is merely unknown (`undefined`) whether it has one.
+  // A rollback adds the deleted hosts to the source again, for which the source needs an SSH credential.
   const mayDeleteHosts = hostsToDelete.length > 0 || retainedHosts.some((host) => host.deleteIfOnline);
   if (mayDeleteHosts && plan.hasSourceSshCredential === false) {
     warnings.push({ code: 'rollback-needs-credential', ocp: cluster.ocp });
@@ -93,7 +86,7 @@ export function listAddedHosts(clusterSpec: ClusterSpec, { hosts }: Cluster): re
 /**
  * Whether the approvers were warned about each of these unreadable backup strategies.
  *
- * @param unread Scope keys; see `backup-scope.ts`.
+ * @param unread Scope keys.
  */
 export function isUnreadBackupApproved({ warnings }: ClusterSpec, unread: readonly string[]): boolean {
   const warned = warnings.flatMap((warning) => (warning.code === 'backups-unread' ? warning.scopes : []));

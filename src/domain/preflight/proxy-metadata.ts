@@ -4,7 +4,6 @@ import type { MetadataSuspicions } from '../cluster/metadata.ts';
 import type { ListedProxy } from '../cluster/proxy.ts';
 import type { Blocker } from './preflight.ts';
 
-/** What the source reports about its OBProxies, and about the clusters that they serve. */
 interface ProxyLinkFacts {
   readonly ocp: string;
   /** `undefined` if the list could not be read. */

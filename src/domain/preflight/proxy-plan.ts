@@ -52,8 +52,7 @@ function createProxySpec(
 ): ProxySpec {
   const clusters = affected.map(({ cluster }) => cluster);
 
-  // Collect the clusters that it serves. Its entry in the source's OBProxy list also has those outside the request.
-  // That list may be unreadable, so the requested clusters that name the OBProxy themselves are added.
+  // The source's OBProxy list may be unreadable, so the requested clusters that name the OBProxy are added.
   const entry = affected.flatMap(({ proxies = [] }) => proxies).find((proxy) => proxy.name === name);
   const linkedClusters = clusters.filter(({ proxyClusters }) => proxyClusters.includes(name));
   const serves = uniq([...(entry?.serves ?? []), ...linkedClusters.map(getClusterKey)]);
@@ -64,9 +63,8 @@ function createProxySpec(
     (key) => metadataKeys.includes(key) || suspicions[key] === 'suspected',
   );
 
-  // The clusters can leave first if the source can retain their addresses for the OBProxy, and if the target then gets
-  // no host on which the OBProxy runs. Without a target, a shared host stays in the source, so it does not matter.
-  // Retaining an address is one of the move-out options, which OCPs before V4.3.5 lack. A standby's is never retained.
+  // Without a target, a shared host stays in the source, so it does not matter. Retaining an address is one of the
+  // move-out options, which OCPs before V4.3.5 lack. A standby's is never retained.
   const sharedHosts = clusters
     .flatMap(({ hosts }) => hosts)
     .filter((host) => listHostedProxies(host).includes(name));
@@ -132,8 +130,8 @@ export function orderByProxyGroup(
 ): (readonly ClusterFacts[])[] {
   const clusterKeys = migrations.map((migration) => migration.map(({ cluster }) => getClusterKey(cluster)));
 
-  // The first migration of a group brings the others along, so that its OBProxies are out only briefly. For example,
-  // if migrations 0 and 2 share an OBProxy, the order is 0, 2, 1. A set keeps the order in which it was filled.
+  // The first migration of a group brings the others along, so that its OBProxies are out only briefly. For example, if
+  // migrations 0 and 2 share an OBProxy, the order is 0, 2, 1.
   const order = new Set<number>();
   for (const index of clusterKeys.keys()) {
     if (order.has(index)) continue;
@@ -163,8 +161,7 @@ export function findProxyGroup(
   const mustMoveBefore = (proxy: ProxySpec, migrationIndex: number) =>
     proxy.requestedClusters.some((key) => migrations[migrationIndex]?.includes(key));
 
-  // Grow the group from this one migration. Each member brings in its OBProxies, and each OBProxy brings in its other
-  // migrations. The loop reaches those too, because a set's iterator also visits what is added on the way.
+  // The loop also reaches the members that it adds, because a set's iterator visits what is added on the way.
   const members = new Set([index]);
   const groupProxies = new Set<ProxySpec>();
   for (const member of members) {

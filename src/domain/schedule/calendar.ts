@@ -9,7 +9,6 @@ export interface TimeRange {
   readonly to: Date;
 }
 
-/** The configured off-peak hours and change freezes. */
 export interface Calendar {
   readonly timezone: string;
   /** Sorted by `from`. Absent if no off-peak hours are configured. */
@@ -84,7 +83,6 @@ const WINDOW_PATTERN = /^([a-z,-]+) (\d\d?):([0-5]\d)-(\d\d?):([0-5]\d)$/i;
 /** Only area/city names are unambiguous: CST may mean Chicago or Beijing, and Etc/GMT+8 is west of UTC. */
 const UNAMBIGUOUS_TIMEZONE_PATTERN = /^(UTC|[A-Z]+\/[A-Z_/-]+)$/i;
 
-/** Whether the time zone is UTC or a valid area/city name. */
 export function isValidTimezone(timezone: string): boolean {
   return UNAMBIGUOUS_TIMEZONE_PATTERN.test(timezone) && IANAZone.isValidZone(timezone);
 }

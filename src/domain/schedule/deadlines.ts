@@ -24,7 +24,6 @@ export function findNextDeadline(
   now: Date,
   approvalTtlMs: number,
 ): Deadline | undefined {
-  // A request that was rejected or canceled, or has already expired, starts nothing more and so has no deadline.
   if (request.termination !== undefined) return undefined;
   const expiry: LifecycleEvent = { type: 'terminated', outcome: 'expired' };
 
@@ -35,7 +34,6 @@ export function findNextDeadline(
     return { at: new Date(approvedAtMs + APPROVAL_VALIDITY_MS), event: expiry };
   }
 
-  // The approvers are reminded once, unless the request expires before that or has already expired.
   const expiresAt = getApprovalDeadline(request, approvalTtlMs);
   const remindAt = new Date(Date.parse(request.requestedAt) + REMIND_AFTER_MS);
   const needsReminder = !request.isReminded && remindAt < expiresAt && now < expiresAt;

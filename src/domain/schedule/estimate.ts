@@ -1,5 +1,3 @@
-/** Estimates how long a request will take, from its finished migrations and the calendar. */
-
 import { sumBy } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -74,8 +72,6 @@ export function estimateSchedule(
   const assumedApprovals = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
   const medianMs = getMedianDurationMs(migrations);
 
-  // The migrations are laid out one after another. `end` is when all of them so far will have ended, and thus the
-  // earliest start (`earliestStartAt`) of the next.
   const nights: EstimatedNight[] = [];
   let end = now;
   let totalMs = 0;
@@ -89,7 +85,6 @@ export function estimateSchedule(
         );
     if (start === 'never') return undefined;
 
-    // A migration that has to wait for the next permitted hours begins a new night.
     const clusterCount = migration.clusters.length;
     const currentNight = nights.at(-1);
     if (currentNight === undefined || start > end) {
@@ -98,7 +93,6 @@ export function estimateSchedule(
       currentNight.clusters += clusterCount;
     }
 
-    // A migration is expected to take as long as the request's earlier ones, or else a guessed time for each cluster.
     // A running migration that is already overdue must not move the end into the past.
     const durationMs = medianMs ?? guessDurationMs(migration);
     end = maxDate(end, new Date(start.getTime() + durationMs));

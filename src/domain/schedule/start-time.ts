@@ -17,9 +17,7 @@ function isOffPeak(calendar: Calendar, time: Date): boolean {
   return range !== undefined;
 }
 
-/**
- * Whether off-peak hours are configured but another start policy was chosen. The form and card warn of that.
- */
+/** Whether off-peak hours are configured but another start policy was chosen. The form and card warn of that. */
 export function mayMissOffPeak(
   { kind }: Pick<StartPolicy, 'kind'>,
   offPeak: Calendar['offPeak'] = [],
@@ -34,8 +32,8 @@ function keepsToOffPeak(start: StartPolicy, calendar: Calendar): boolean {
 
 /**
  * Returns until when a migration that is due now can still start, which is how long a user has to move its OBProxies
- * out first. That is two hours, the most that a start may be late, unless a freeze begins sooner. A nightly migration,
- * which keeps to the off-peak hours, must also start while more than 30 minutes of those are left.
+ * out first. That is two hours, the most that a start may be late, unless a freeze begins sooner. A nightly migration
+ * must also start while more than 30 minutes of those are left.
  */
 export function getLatestStartTime(
   { spec }: Pick<MigrationRequest, 'spec'>,
@@ -91,8 +89,6 @@ interface StartConstraints {
 export function getStartTime(constraints: StartConstraints, since: Date, now: Date): Date | 'never' {
   const { start, calendar, approvedAt } = constraints;
 
-  // A migration may start from the requested time until the approval expires, but never during a freeze. A nightly one
-  // must also keep to the off-peak hours.
   const requestedStart = start.kind === 'at' ? new Date(start.at) : approvedAt;
   const expiresAt = new Date(approvedAt.getTime() + APPROVAL_VALIDITY_MS);
   const within = { from: maxDate(requestedStart, approvedAt), to: expiresAt };
@@ -101,12 +97,10 @@ export function getStartTime(constraints: StartConstraints, since: Date, now: Da
   const windows = isNightly ? listOffPeakRanges(calendar, within) : excludeFreezes(within, calendar.freeze);
 
   for (const { from, to } of windows) {
-    // A window is of no use if too little of it is left when the migration's turn comes.
     const startTime = maxDate(from, since);
     if (to.getTime() - startTime.getTime() <= minRemainingMs) continue;
 
-    // The start may be in the past, for example because Moveout was down. It is missed if it is more than two hours
-    // late, counting only the time within this window. The window is over if too little of it is left now.
+    // The start may be in the past, for example because Moveout was down. Only the delay within this window counts.
     const delayMs = Math.min(now.getTime(), to.getTime()) - startTime.getTime();
     const isMissed = delayMs > MAX_START_DELAY_MS;
     const isOver = to.getTime() - now.getTime() <= minRemainingMs;
@@ -127,8 +121,7 @@ export function getNextStartTime(
   now: Date,
   configuredCalendar: Calendar,
 ): Date | 'never' {
-  // A request counts as approved from its last approval, and `earliestStartAt` is when the migration's turn came. After the clock
-  // was set back, these stored times may be in the future. They must not delay the migration.
+  // After the clock was set back, the stored times may be in the future. They must not delay the migration.
   const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));
   const approvedAt = clampToNow(approvals.at(-1)?.at ?? earliestStartAt);
 

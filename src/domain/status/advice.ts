@@ -1,4 +1,3 @@
-/** The rules behind a problem's next step: how long to wait, and which actions answer it. */
 import type { ActionKind } from '../events/events.ts';
 import type { Problem } from './problem.ts';
 import { type ClusterStatus, isUnmanaged, listMigrationClusters, type RequestStatus } from './status.ts';
@@ -34,10 +33,8 @@ export function describeProblemClusters(
   { migrationIndex, code }: Problem,
   status: RequestStatus,
 ): ClusterStatus[] {
-  // Suppose that OCP sh falls silent during its takeover of `payments`. It may have finished unseen, so it is one of
-  // the `ocpsInDoubt`: those that may have the clusters and give no clear answer. While a move-out is open, however, no
-  // takeover has been sent yet. `status.recovery` describes only the active migration, on which the recovery buttons
-  // act.
+  // An OCP that falls silent during its takeover may have finished it unseen. While a move-out is open, however, no
+  // takeover has been sent yet.
   const { ocpsInDoubt = [], operation } = status.recovery ?? {};
   const isActive = migrationIndex === status.activeMigrationIndex;
   const maySilentOcpHaveThem = isActive && operation?.kind !== 'move-out' && ocpsInDoubt.length > 0;

@@ -25,8 +25,6 @@ export function listManualSteps({ spec, migrations, decisions }: MigrationReques
   const succeeded = migrations.filter(hasSucceeded);
   const steps: ManualStep[] = [];
 
-  // A `shared-host` warning names another cluster on the same host, which should be migrated too. That applies only
-  // once the request's own cluster has left the source for good.
   const neighbors = succeeded
     .flatMap(({ clusterSpecs }) => clusterSpecs)
     .flatMap(({ warnings }) => warnings)
@@ -58,10 +56,8 @@ function listHostSteps(
   hasTarget: boolean,
   decisions: readonly Decision[],
 ): ManualStep[] {
-  // The source may still list two kinds of host: remaining ones were approved for deletion, and retained ones were not.
-  // With a target, both OCPs now list them all. Deleting one from the source could cut the target's connection to it,
-  // so the advice is to retain them. Without a target, the advice is to delete them before any OCP takes the cluster
-  // over. That advice includes a retained host only if Moveout kept it because it could not check what else runs there.
+  // With a target, both OCPs now list these hosts, and deleting one from the source could cut the target's connection
+  // to it. Without a target, they should be deleted before any OCP takes the cluster over.
   const remaining = succeeded.flatMap(({ history }) => history.remainingHosts);
   const retained = succeeded.flatMap(hasTarget ? listRetainedHosts : listHostsOfUnknownUse);
   const hosts = sortUniqueNames([...remaining, ...retained]);

@@ -5,7 +5,9 @@ import type { Problem, ProblemCode } from './problem.ts';
 interface ProblemRule {
   /** What to click for a stall, in order of preference. Empty if it ends automatically, or needs an override. */
   readonly recommended: readonly ActionKind[];
-  /** The actions that get a button of their own during a stall, if the request offers them and they override nothing. */
+  /**
+   * The actions that get a button of their own during a stall, if the request offers them and they override nothing.
+   */
   readonly likely: readonly ActionKind[];
   /** Whether someone must act now even though one OCP manages the cluster. */
   readonly isUrgent?: true;

@@ -56,7 +56,6 @@ export function listProgressSteps(
   { task }: MigrationObservation,
 ): ProgressStep[] {
   const { history, outcome, operation, stallReason } = migration;
-  // A pending migration gets its `startedAt` when it passes the preflight checks, and shows its steps from then on.
   const isQueuedOrBlocked =
     isPending(migration) && (history.startedAt === undefined || stallReason !== undefined);
   if (isQueuedOrBlocked || outcome === 'not-migrated') return [];
@@ -87,7 +86,6 @@ function findCurrentStepKind(
   return openKinds[0];
 }
 
-/** Lists the steps that apply to a migration, in order, and says which of them are done. */
 function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepState[] {
   const { destination, knownLocations, outcome, history } = migration;
   const results = listPreparationResults(spec, migration);
@@ -101,18 +99,15 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
   }
 
-  // The steps in the source come next. They are left out if an operator went on without the source during the move-out,
-  // because Moveout never learns what became of them.
+  // If an operator went on without the source during the move-out, Moveout never learns what became of these steps.
   if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));
 
-  // Without a target, no takeover follows.
   if (destination === 'none') return results;
 
   const hasArrived = outcome === 'migrated' || isEveryClusterIn('target', knownLocations);
   results.push({ kind: 'takeover', isDone: hasArrived });
 
-  // The spec's `recreated` lists the strategies that Moveout is to recreate. They are a step only between the takeover
-  // and the end of the migration. Afterward, the checks tell what has become of them.
+  // The backups are a step only until the migration ends. Afterward, the checks tell what has become of them.
   const hasBackups = migration.clusterSpecs.some(({ backups }) => backups.recreated.length > 0);
   if (hasArrived && hasBackups && outcome === undefined) results.push({ kind: 'backups', isDone: false });
 
@@ -125,13 +120,11 @@ function listPreparationResults(
   migration: Migration,
 ): ProgressStepState[] {
   const { startedAt, credentialFiles } = migration.history;
-  // The preparation lasts until Moveout's first move-out. `startedAt` is set when the preflight checks pass.
   const isPreparing = migration.outcome === undefined && awaitsFirstOwnMoveOut(migration);
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
 
-  // Unless the requester exports the credentials in the console, the preparation waits for a file for each cluster that
-  // is still in the source. Waiting for none does not make the step done, because someone may have moved the clusters
-  // out in the console before any file was delivered.
+  // Awaiting no file does not make the step done, because someone may have moved the clusters out in the console before
+  // any was delivered.
   if (!exportedInConsole) {
     const hasAnyFile = Object.keys(credentialFiles).length > 0;
     const hasFile = (clusterSpec: ClusterSpec) => getClusterKey(clusterSpec) in credentialFiles;
@@ -143,10 +136,9 @@ function listPreparationResults(
   return isPreparing ? results : results.filter(({ isDone }) => isDone);
 }
 
-/** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
 function listSourceResults(migration: Migration): ProgressStepState[] {
   const { clusters, knownLocations, operation, clusterSpecs, hostDeletion, history, stallReason } = migration;
-  // `everLeftSource` lists the clusters that have ever left the source. One may be back, so its location must be checked too.
+  // A cluster that has left may be back, so its location must be checked too.
   const hasMovedOut = clusters.every(
     (key) => history.everLeftSource.includes(key) && knownLocations[key] !== 'source',
   );
@@ -156,18 +148,14 @@ function listSourceResults(migration: Migration): ProgressStepState[] {
   // knows nothing about these steps.
   if (hasSucceeded(migration) && !hasMovedOut) return [];
 
-  // The host deletion is over once the hosts of every cluster are cleared: seen gone or offline, or left behind by an
-  // operator. A cluster that someone has taken over in the console may never be cleared, so its arrival counts too.
+  // A cluster that someone has taken over in the console may never be cleared, so its arrival counts too.
   const areHostsCleared = clusters.every(
     (key) => key in hostDeletion.cleared || knownLocations[key] === 'target',
   );
 
-  // A takeover or a successful end also shows that the step is over. The step is never over before the move-out, or
-  // while the migration is stalled on the hosts.
   const hasGoneOn = hasSucceeded(migration) || operation.intent?.kind === 'takeover';
   const isDone = hasMovedOut && stallReason !== 'hosts-not-deleted' && (areHostsCleared || hasGoneOn);
 
-  // The step is left out if no host is to be deleted, or if it is over and no host was seen deleted.
   const deletedHosts = isDone ? listDeletedHostNames(migration) : undefined;
   const affectedHosts = deletedHosts ?? clusterSpecs.flatMap(listApprovedHosts);
   if (affectedHosts.length === 0) return [moveOut];

@@ -44,12 +44,10 @@ export function deriveRecoveryStatus(
     possibleManagers,
     ocpsInDoubt,
     skippableSubtasks: listSkippableSubtasks(migration),
-    // Take Over Anyway would leave these hosts in the source.
     undeletedHosts: history.stall?.hosts ?? [],
   };
   if (operation.kind === 'none') return recovery;
 
-  // The stored intent has the OCP's role, but users know it by its name.
   const { kind, role } = operation.intent;
   const taskId = operation.kind === 'task' ? operation.id : undefined;
   return { ...recovery, operation: { kind, ocp: getOcpName(request.spec, role), taskId } };
@@ -70,9 +68,7 @@ function findDoubts(
   // The migration's index is only copied into the problem, and is not needed here.
   const stall = stallReason === undefined ? undefined : describeLastStall(spec, migration, 0);
 
-  // An OCP may have the clusters if Moveout has not seen how an operation there has ended. That applies to the open
-  // operation, and to the `unconfirmedTakeovers`, which an operator gave up while they were open, as by rolling back.
-  // An OCP in which the clusters were sighted may have them too.
+  // An OCP may have the clusters if Moveout has not seen how an operation there has ended.
   const roles = [...(history.unconfirmedTakeovers ?? [])];
   if (operation.kind !== 'none') roles.unshift(operation.intent.role);
   const possibleManagers = roles.map((role) => getOcpName(spec, role));
@@ -84,8 +80,6 @@ function findDoubts(
     possibleManagers.push(stall.ocp);
   }
 
-  // An OCP is silent if it gave no clear answer in the last observation, or if the migration is stalled because that
-  // OCP is unreachable, or its response to an operation was lost.
   const isStalledOnSilence = stallReason === 'unreachable' || stallReason === 'outcome-unknown';
   const silentOcpOfStall = stall !== undefined && isStalledOnSilence ? getProblemOcp(stall) : undefined;
   const isSilent = (ocpName: string) => inconclusiveOcps.includes(ocpName) || ocpName === silentOcpOfStall;

@@ -17,7 +17,6 @@ import {
 } from './status.ts';
 
 interface ClusterReport {
-  /** `name:obClusterId` */
   readonly cluster: string;
   readonly phase: ClusterPhase;
   readonly location: ClusterLocation;
@@ -31,7 +30,6 @@ interface ProblemReport extends Pick<Problem, 'state' | 'since'> {
   readonly clusters: readonly string[];
 }
 
-/** The part of a request's status that monitoring may see. */
 interface RequestReport
   extends Pick<
     RequestStatus,
@@ -84,7 +82,6 @@ function listFollowUpReports({ id, followUps, unapprovedResults }: RequestStatus
   }));
 }
 
-/** Copies the fields of a status that monitoring may see. */
 function toRequestReport(status: RequestStatus): RequestReport {
   const { id, phase, severity, requestedAt, startsAt, attentionSince, progress, estimate, problems } = status;
   return {
@@ -143,8 +140,6 @@ export function countUnmanagedClusters({
   requests,
   followUps,
 }: StatusReport): Record<UnmanagedReason, number> {
-  // While a migration runs, its cluster's location tells whether that is unmanaged. Such a cluster counts as stalled if
-  // its migration has a critical problem.
   let migrating = 0;
   let stalled = 0;
   for (const { clusters, problems } of requests) {

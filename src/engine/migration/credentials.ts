@@ -55,7 +55,6 @@ async function exportAndDeliver(
   if (key === undefined) throw new PreconditionError({ cause: { code: 'encryption-key-lost' } });
   const { name, bytes } = await client.exportCredentials(facts.cluster, key);
 
-  // The requester gets the file in Slack, with instructions for importing it.
   const file = { name: `${request.id}-${name}`, bytes };
   const instructions = await client.formatImportInstructions(file.name);
   await engine.delivery.deliver(request, clusterSpec, file, instructions);

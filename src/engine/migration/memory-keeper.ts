@@ -40,7 +40,8 @@ export class MemoryKeeper {
     // the time already spent at the current step is taken from the events.
     if (previousHistory === undefined) this.#set({ waitBeforeRestartMs: getStoredWaitMs(context) });
 
-    // An operator's new decision ends the backoff. It may also waive sightings, including those that are not stored yet.
+    // An operator's new decision ends the backoff. It may also waive sightings, including those that are not stored
+    // yet.
     if (previousHistory?.decisionSeq !== migration.history.decisionSeq) {
       const sightings = this.state.sightings?.filter(({ ocp }) => !migration.waivedOcps?.includes(ocp));
       this.#set({ backoff: undefined, sightings });

@@ -18,8 +18,8 @@ import { CONTINUE, requeueAfter, type StepResult } from './step-result.ts';
 import { checkTakeover } from './takeover.ts';
 
 /**
- * Ends a stall that an outage has caused, once the step that failed works again. The cluster lists may be readable while
- * the precheck, for example, still times out. Ending the stall then would only lead to the next one.
+ * Ends a stall that an outage has caused, once the step that failed works again. The cluster lists may be readable
+ * while the precheck, for example, still times out. Ending the stall then would only lead to the next one.
  *
  * @throws {UnknownFactError} If the outage lasts.
  */

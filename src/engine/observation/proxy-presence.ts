@@ -6,7 +6,8 @@ import { UnknownFactError } from './unknown-fact.ts';
 /**
  * Whether the source still has an OBProxy.
  *
- * @throws {UnknownFactError} If its OBProxies or its hosts cannot be read, because that does not prove the OBProxy gone.
+ * @throws {UnknownFactError} If its OBProxies or its hosts cannot be read, because that does not prove the OBProxy
+ * gone.
  */
 export async function isProxyInSource(source: OcpReader, proxy: ProxySpec): Promise<boolean> {
   const listedProxies = await source.listProxies();

@@ -48,7 +48,6 @@ export async function appendEvents<Reason = never>(
     throw error;
   });
 
-  // Someone else has changed the request first, so the decision is made again on the current state.
   if (result.kind === 'conflict') return appendEvents(engine, result.stored.request, options);
 
   engine.scheduler.enqueue(request.id);

@@ -1,4 +1,3 @@
-/** Reads what "Select all" needs from an OCP, and proposes the clusters for its next request. */
 import PQueue from 'p-queue';
 import type { ClusterSummary, OcpListing } from '../../domain/cluster/cluster.ts';
 import { listManagedClusters } from '../../domain/cluster/cluster.ts';
@@ -30,24 +29,19 @@ export async function fetchPreselection(
   client: OcpClient,
   keys?: readonly string[],
 ): Promise<Preselection> {
-  // The requests say which clusters are locked. The resources, such as hosts and OBProxies, decide the order.
   const requests = await engine.requestStore.listActive();
   const [listed, resources] = await Promise.all([client.listClusters(), client.fetchResources()]);
 
-  // Group the clusters into migrations, and set aside those that cannot be requested, such as locked ones.
   const isConsidered = (migration: readonly ClusterSummary[]) =>
     keys === undefined || containsAnyCluster(migration, keys);
   const partition = partitionByEligibility(listed, requests);
   const eligible = partition.eligible.filter(isConsidered);
   const ineligible = partition.ineligible.filter(({ migration }) => isConsidered(migration));
 
-  // Reading a cluster's tenants may reveal a reason to omit it, which then applies to its whole migration.
   const queue = new PQueue({ concurrency: TENANT_READ_CONCURRENCY });
   const checked = new Set<ClusterSummary>();
   const reasons = new Map<ClusterSummary, OmissionReason>();
   async function checkTenants(cluster: ClusterSummary): Promise<void> {
-    // A name like those of OCP's own tenants suggests a metadata cluster. If the tenants cannot be read, the suspicion
-    // is `unknown`, and the cluster is omitted too.
     const tenantNames = await client.listTenantNames(cluster.id).catch(ignoreOperationalError);
     const { kind } = assessMetadataSuspicion(cluster, tenantNames);
     checked.add(cluster);

@@ -1,5 +1,3 @@
-/** Creates a request from a submitted form. */
-
 import { createHash } from 'node:crypto';
 import type { RequestEvent } from '../../domain/events/events.ts';
 import type { RequestSubmission } from '../../ports/engine.ts';
@@ -49,7 +47,6 @@ export async function submitRequest(
 function deriveRequestId(viewId: string): string {
   const hash = createHash('sha256').update(viewId).digest().readUIntBE(0, 6);
 
-  // Base 36 uses the digits and the letters.
   const code = (hash % 36 ** ID_CODE_LENGTH).toString(36).toUpperCase();
   return `MO-${code.padStart(ID_CODE_LENGTH, '0')}`;
 }

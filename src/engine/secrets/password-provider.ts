@@ -8,7 +8,6 @@ import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts
 import type { PasswordProvider } from '../../ports/runtime.ts';
 import type { EngineContext } from '../context.ts';
 
-/** What the password command has returned for some clusters. */
 interface ProvidedPasswords {
   readonly secrets: RequestSecrets;
   /** Why a password that a cluster needs was not provided, by cluster key. */
@@ -44,8 +43,6 @@ export async function fetchProvidedPasswords(
       // form asks for none, and a later call is made only because a stored password is missing or was rejected.
       const lacksRoot = !(key in rootPasswords);
 
-      // Only a cluster that may be behind an OBProxy (`possiblyProxiedKeys`) needs that of proxyro@sys. A failure of the second
-      // call is harmless for any other cluster, and also if that password is already known.
       const needsProxyro = possiblyProxiedKeys.includes(key) && known['proxyro@sys']?.[key] === undefined;
       if (lacksRoot || needsProxyro) missing[key] = { kind: 'failed', failure: error.failure };
     }

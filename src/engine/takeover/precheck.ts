@@ -64,7 +64,6 @@ export async function runPrecheck(
     proxyroPassword: secrets['proxyro@sys']?.[key],
   };
 
-  // Without any host to try, the failure is that the cluster has none.
   let lastFailure: Failure | OcpError = {
     cause: { code: 'hosts-unreported', ocp: client.name, cluster: key },
   };
@@ -74,7 +73,6 @@ export async function runPrecheck(
     const params = { address, port: sqlPort, ...login };
     const result = await waitUnless(shouldGiveUp, fetchPrecheckResult(client, params));
 
-    // The caller has given up waiting, so no further host is tried.
     if (result === undefined) {
       lastFailure = createTimeoutError(client.name);
       break;
@@ -86,9 +84,8 @@ export async function runPrecheck(
       continue;
     }
 
-    // The precheck passes if OCP has no objection that counts at this stage. A takeover also adds the cluster's hosts
-    // that are new to that OCP, so Moveout must have their settings, such as an SSH credential. Conflicts between
-    // tenant service names are only passed on, for a warning.
+    // A takeover also adds the cluster's hosts that are new to that OCP, so Moveout must have their settings, such as
+    // an SSH credential.
     let hostFailure = findPrecheckFailure(client.name, clusterSpec, result, stage);
     if (hostFailure === undefined) {
       const newHosts = resolveNewHostParams(client.name, clusterSpec, result, secrets);
@@ -102,7 +99,6 @@ export async function runPrecheck(
       hostFailure = newHosts.failure;
     }
 
-    // A failure is conclusive if every other host would give the same result.
     if (isConclusive(hostFailure, result)) return explainRejection(client, clusterSpec, hostFailure);
 
     // Otherwise, the next host is tried. For example, a password may only seem wrong because this host is unreachable.
@@ -142,7 +138,6 @@ function createGiveUpCheck(
 ): () => Promise<boolean> {
   const deadline = monotonicClock.now().getTime() + timeouts.precheckMs;
 
-  // `stepStartSeq` is the position of the migration's last event that was more than an observation.
   const getStepStartSeq = ({ migrations }: MigrationRequest) =>
     migrations.find(({ clusters }) => clusters.includes(key))?.history.stepStartSeq;
 
@@ -155,7 +150,9 @@ function createGiveUpCheck(
   };
 }
 
-/** Completes a precheck's failure. If the OCP says that it already has the cluster, its list may show a stale record. */
+/**
+ * Completes a precheck's failure. If the OCP says that it already has the cluster, its list may show a stale record.
+ */
 async function explainRejection(
   client: OcpClient,
   clusterSpec: ClusterSpec,
@@ -217,14 +214,11 @@ export async function precheckWithStoredSecrets(
     return result;
   };
 
-  // The first attempt uses the stored secrets. If a password is missing, it fails without asking OCP. Every cluster
-  // needs the root@sys password, and a cluster that may be behind an OBProxy also needs the proxyro@sys password.
   const isProxied = spec.possiblyProxiedKeys?.includes(key) === true;
   const missingPassword = findMissingPassword(stored, key, isProxied);
   const firstResult = missingPassword ?? (await precheckWith(stored));
 
-  // The password command (`readPassword`) is optional, and runs only for a missing or rejected password. Both count as
-  // credential failures, as does a rejected SSH credential, which the command cannot fix.
+  // The password command cannot fix a rejected SSH credential.
   const isPasswordWrong =
     firstResult.kind === 'failed' &&
     isCredentialFailure(firstResult.failure) &&

@@ -1,5 +1,3 @@
-/** Reads from an OCP what it needs for a takeover. */
-
 import { difference, partition, uniq } from 'es-toolkit';
 import type { BackupSupport } from '../../domain/backup/backup-strategy.ts';
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
@@ -19,10 +17,10 @@ import { findProvidedProxyroPasswords } from '../secrets/password-provider.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 
 /**
- * Reads what an OCP needs in order to take these clusters over. Clusters in the result are keys
- * (`name:obClusterId`).
+ * Reads what an OCP needs in order to take these clusters over.
  *
- * @param proxied The keys of clusters that are assumed to have an OBProxy, even if the source links none to them.
+ * @param possiblyProxiedKeys The keys of clusters that are assumed to have an OBProxy, even if the source links none to
+ * them.
  */
 async function fetchTakeoverRequirements(
   { requestStore }: Pick<EngineContext, 'requestStore'>,
@@ -30,15 +28,14 @@ async function fetchTakeoverRequirements(
   clusters: readonly (ClusterSpec | Cluster)[],
   possiblyProxiedKeys: readonly string[],
 ): Promise<Omit<TakeoverPrompts, 'passwords'>> {
-  // The OCP must add the hosts that it does not know yet. The form has live clusters, and a recovery has their specs.
+  // The form has live clusters, and a recovery has their specs.
   const { known: knownHosts, ...hostOptions } = await client.fetchHostOptions();
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
   const newHosts = difference(uniq(hosts.map(({ address }) => address)), knownHosts);
 
-  // OBProxies log in to a cluster as proxyro, and a takeover without that password might reset it and lock them out. So
-  // the password is required for a "proxied" primary, which an OBProxy serves. For an "unlinked" primary, the requester
-  // may confirm instead that there is no OBProxy. The source forgets the links of an OBProxy that has moved out, so the
-  // active requests, which have recorded their OBProxies, are searched too.
+  // OBProxies log in to a cluster as proxyro, and a takeover without that password might reset it and lock them out.
+  // The source forgets the links of an OBProxy that has moved out, so the active requests, which have recorded their
+  // OBProxies, are searched too.
   const requests = await requestStore.listActive();
   const proxiedKeys = [...possiblyProxiedKeys, ...requests.flatMap(listProxiedClusters)];
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
@@ -77,13 +74,12 @@ export async function fetchTargetRequirements(
   client: OcpClient,
   clusters: readonly Cluster[],
 ): Promise<{ readonly takeoverRequirements: TakeoverPrompts; readonly backupSupport: BackupSupport }> {
-  // A proxied cluster is one that must not be taken over without its proxyro password. If the password command has
-  // that password, the cluster is treated as proxied even if no OBProxy is linked to it.
+  // If the password command has a cluster's proxyro password, the cluster counts as proxied even if no OBProxy is
+  // linked to it.
   const provided = await findProvidedProxyroPasswords(engine, clusters);
   const requirements = await fetchTakeoverRequirements(engine, client, clusters, provided);
 
-  // With a password command, the form asks for no root password, and only for the proxyro passwords that the command
-  // did not return. The proxyro input starts as optional, and the form makes it required if it covers a proxied cluster.
+  // The proxyro input starts as optional, and the form makes it required if it covers a proxied cluster.
   const { clusters: keys } = requirements;
   const passwords: PasswordPrompt[] = [
     { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
@@ -109,8 +105,7 @@ export async function fetchRecoveryPrompts(
   const { clusters, possiblyProxiedKeys } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
 
-  // Every cluster needs its root password. The proxyro password is needed if the cluster may have an OBProxy
-  // (`possiblyProxiedKeys`), or if this OCP has demanded it: the migration's latest stall says that it was wrong or missing.
+  // The proxyro password is also needed if this OCP has said that it was wrong or missing.
   const demanded = migrations
     .filter(
       ({ history: { stall } }) =>
@@ -119,8 +114,6 @@ export async function fetchRecoveryPrompts(
     .flatMap((migration) => migration.clusters);
   const neededKeys = { 'root@sys': clusters, 'proxyro@sys': [...possiblyProxiedKeys, ...demanded] };
 
-  // The dialog also has inputs for stored passwords, so that the operator can replace them. An input is required only
-  // if a password that is needed is not stored, and no password command can provide it.
   const passwords = listRecoveryPasswords(clusters, stored).map((prompt) => {
     const { account } = prompt;
     const isMissing = prompt.clusters.some(
@@ -129,6 +122,5 @@ export async function fetchRecoveryPrompts(
     return { ...prompt, isRequired: isMissing && engine.readPassword === undefined };
   });
 
-  // The dialog also gets the settings for new hosts that were chosen for an earlier attempt in this OCP.
   return { ...requirements, passwords, chosenHostSettings: stored.hosts?.[client.name] };
 }

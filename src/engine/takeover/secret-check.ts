@@ -1,4 +1,3 @@
-/** Verifies entered passwords and the SSH credential with the precheck of the OCP that takes over. */
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
@@ -38,7 +37,6 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const { readPassword, secretStore } = engine;
   const client = getOcpByName(engine, prompts.ocp);
 
-  // Add the passwords that the user has not entered.
   const usesPasswordCommand = origin.kind === 'form' && readPassword !== undefined;
   const provided = usesPasswordCommand
     ? await fetchProvidedPasswords(readPassword, origin.spec, migrations.flat(), input.secrets)
@@ -48,12 +46,10 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const secrets = mergeSecrets(stored, newSecrets);
 
   const precheckCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
-    // This stage ignores the objections that the migration resolves: that the source still manages the cluster, and
-    // that a standby's primary must come first, if the migration has several clusters. A recovery action may come after
-    // the move-out, but the stage does no harm there, because an action uses only the `wrongPasswords` of the result.
+    // A recovery action may come after the move-out, but this stage does no harm there, because an action uses only the
+    // wrong passwords of the result.
     const stage = { kind: 'before-move-out', clusterCount } as const;
 
-    // OCP is not asked about a cluster for which the password command has failed.
     const commandFailure = provided?.missing[getClusterKey(clusterSpec)];
     const check = commandFailure ?? (await runPrecheck(client, clusterSpec, secrets, stage));
     if (check.kind === 'failed') return { clusterSpec, failure: check.failure };
@@ -62,7 +58,6 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
     return { clusterSpec: { ...clusterSpec, warnings } };
   };
 
-  // Check a few clusters at a time. The verdicts stay grouped by migration.
   const queue = new PQueue({ concurrency: PRECHECK_CONCURRENCY });
   const verdicts = await Promise.all(
     migrations.map((migration) =>
@@ -114,7 +109,6 @@ function findPromptedAccount(
   cluster: string,
   failure: Failure,
 ): DatabaseAccount | undefined {
-  // Some kinds of failure blame a secret. For example, `wrong-password` blames that of root@sys.
   const blamedField = failure.kind && SECRET_FIELD_BY_FAILURE[failure.kind];
   const prompt = passwords.find(
     ({ account, clusters }) => account === blamedField && clusters.includes(cluster),
