@@ -141,14 +141,14 @@ describe('a failed setup task', () => {
   }
 
   it.each([
-    { title: 'during the stall', isWaived: false },
-    { title: 'after Continue Without Backups', isWaived: true },
-  ])('that has left nothing gives way to a strategy from the console $title', ({ isWaived }) =>
+    { title: 'during the stall', isExcused: false },
+    { title: 'after Continue Without Backups', isExcused: true },
+  ])('that has left nothing gives way to a strategy from the console $title', ({ isExcused }) =>
     runStory({ clusters: ['orders'] }, async (story) => {
       story.vary({ [CREATE_STRATEGY]: respondWith(buildAcceptance(SETUP_TASK_ID)), ...FAILED_TASK });
       await story.request();
       await waitAndExpect(story, ['backups-failed']);
-      if (isWaived) await story.click('skip-backups');
+      if (isExcused) await story.click('skip-backups');
       await story.waitMinutes(1);
 
       await story.sh.setUpBackups();

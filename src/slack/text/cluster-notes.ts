@@ -84,7 +84,7 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
 }
 
 /** Says who terminated a request, or why it expired; `undefined` if it was not terminated. */
-export function formatClosure(view: RequestView): string | undefined {
+export function formatTermination(view: RequestView): string | undefined {
   const { termination, approvedBy, decisions } = view.status;
   if (termination === undefined) return undefined;
 

@@ -377,7 +377,7 @@ describe('the guess from the text, if the code says nothing', () => {
     'The disk is full and the cluster is managed by another OCP.',
     'The cluster is down and is managed by another OCP.',
     'Cluster a already exists in OCP hz and is down.',
-  ])('is nothing for %j, because waiving one of its two problems would hide the other', (text) => {
+  ])('is nothing for %j, because tolerating one of its two problems would hide the other', (text) => {
     expect(guessFrom(text)).toBeUndefined();
   });
 

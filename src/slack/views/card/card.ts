@@ -19,7 +19,7 @@ import {
   listPlacementFollowUps,
 } from '../../../domain/status/status.ts';
 import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../../text/blocks.ts';
-import { formatClosure, formatClusterNotes } from '../../text/cluster-notes.ts';
+import { formatClusterNotes, formatTermination } from '../../text/cluster-notes.ts';
 import { formatFullTime, formatTime } from '../../text/dates.ts';
 import { formatDecision } from '../../text/decisions.ts';
 import { formatDatabase, formatManagement, formatPerCluster } from '../../text/facts.ts';
@@ -203,7 +203,7 @@ function describeEnded(view: RequestView): CardBody {
       ...formatLeftHosts(view),
       ...overrides.slice(-MAX_CARD_FOLLOW_UPS).map((decision) => formatDecision(decision, view)),
       ...formatClusterNotes(view),
-      formatClosure(view),
+      formatTermination(view),
       ...formatSkippedClusters(view.spec),
     ],
   };

@@ -14,7 +14,7 @@ import {
   listPressingFollowUps,
   type RequestStatus,
 } from '../../../domain/status/status.ts';
-import { formatClosure, formatClusterNotes } from '../../text/cluster-notes.ts';
+import { formatClusterNotes, formatTermination } from '../../text/cluster-notes.ts';
 import {
   formatChecklistReference,
   formatFollowUpBriefs,
@@ -49,7 +49,7 @@ export function formatOpenNotes(view: RequestView): TextParts {
     ...otherProblems.map((problem) => formatOtherProblem(problem, view)),
     formatUpcomingPause(view),
     ...formatClusterNotes(view),
-    formatClosure(view),
+    formatTermination(view),
     ...(hasRoomForFollowUps(status) ? formatTopFollowUps(view, formatTasks) : []),
   ];
 }

@@ -19,7 +19,7 @@ function stallOnTenantPay(builder: RequestBuilder): RequestBuilder {
   return builder.moveOut().takeOver().stall({ reason: 'backups-failed', missingBackups });
 }
 
-function isWaived({ request, migration }: RequestBuilder, cluster: string, scope: string): boolean {
+function isExcused({ request, migration }: RequestBuilder, cluster: string, scope: string): boolean {
   return isBackupExcused(request, migration, { cluster, scope });
 }
 
@@ -28,17 +28,17 @@ describe('Continue Without Backups for one migration', () => {
     return stallOnTenantPay(buildRequest(TWO_MIGRATIONS).approve()).chooseRecovery('skip-backups');
   }
 
-  it("waives the strategy that was missing, but not another tenant's in the same cluster", () => {
+  it("excuses the strategy that was missing, but not another tenant's in the same cluster", () => {
     const builder = continueWithoutPayInPayments();
 
-    expect(isWaived(builder, PAYMENTS, 'pay')).toBe(true);
-    expect(isWaived(builder, PAYMENTS, 'crm')).toBe(false);
+    expect(isExcused(builder, PAYMENTS, 'pay')).toBe(true);
+    expect(isExcused(builder, PAYMENTS, 'crm')).toBe(false);
   });
 
-  it('does not waive the strategy of a tenant with the same name in a later cluster', () => {
+  it('does not excuse the strategy of a tenant with the same name in a later cluster', () => {
     const builder = continueWithoutPayInPayments().end('migrated').nextMigration();
 
-    expect(isWaived(builder, LOYALTY, 'pay')).toBe(false);
+    expect(isExcused(builder, LOYALTY, 'pay')).toBe(false);
   });
 
   // Both checks find their cluster in the target, OCP sh.
@@ -55,20 +55,20 @@ describe('Continue Without Backups for one migration', () => {
 });
 
 describe('Continue Without Backups for the rest of the request', () => {
-  it('waives every strategy of a later cluster', () => {
+  it('excuses every strategy of a later cluster', () => {
     const builder = stallOnTenantPay(buildRequest(TWO_MIGRATIONS).approve());
 
     builder.chooseRecovery('skip-backups', { coversRest: true }).end('migrated').nextMigration();
 
-    expect(isWaived(builder, LOYALTY, 'pay')).toBe(true);
-    expect(isWaived(builder, LOYALTY, 'crm')).toBe(true);
+    expect(isExcused(builder, LOYALTY, 'pay')).toBe(true);
+    expect(isExcused(builder, LOYALTY, 'crm')).toBe(true);
   });
 
-  it('waives nothing in a migration that had already ended', () => {
+  it('excuses nothing in a migration that had already ended', () => {
     const builder = buildRequest(TWO_MIGRATIONS).approve().atMinute(10).migrate().nextMigration();
 
     stallOnTenantPay(builder).atMinute(20).chooseRecovery('skip-backups', { coversRest: true });
 
-    expect(isWaived(builder.previousMigration(), PAYMENTS, 'pay')).toBe(false);
+    expect(isExcused(builder.previousMigration(), PAYMENTS, 'pay')).toBe(false);
   });
 });
