@@ -169,8 +169,9 @@ function formatOtherProblems(status: RequestStatus): string | undefined {
 function formatProgress(request: ListedRequest): string | undefined {
   const { status } = request;
   if (status.startedAt === undefined) return undefined;
-  if (hasSeveralMigrations(status))
+  if (hasSeveralMigrations(status)) {
     return `${formatProgressBar(status.progress)} ${formatProgressCount(status)}`;
+  }
   return isRunningAsPlanned(status) ? formatStepProgress(request) : undefined;
 }
 

@@ -56,8 +56,9 @@ export function listSubjectsOf(entry: Entry, world: World): Subject[] {
   return listSubjects(world).filter(({ key, request, index }) => {
     if (entry.kind === 'write') return entry.cluster === undefined || entry.cluster === key;
     if ('requestId' in entry && entry.requestId !== request.id) return false;
-    if (entry.kind === 'event' && 'migrationIndex' in entry.event)
+    if (entry.kind === 'event' && 'migrationIndex' in entry.event) {
       return entry.event.migrationIndex === index;
+    }
     if (entry.kind !== 'post') return true;
     if (entry.topic?.kind === 'all-clear') return entry.topic.migrationIndexes.includes(index);
     return entry.topic?.kind !== 'alert' || entry.topic.migrationIndex === index;
