@@ -6,7 +6,7 @@
 
 import { partition } from 'es-toolkit';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { MIGRATIONS, type Scenario } from '../../support/world/scenario.ts';
+import type { Scenario } from '../../support/world/scenario.ts';
 import { formatTrace } from '../../support/world/trace.ts';
 import { REGRESSIONS } from './regressions.ts';
 import { simulate } from './simulation.ts';
@@ -16,19 +16,28 @@ import { isFailure, type Runner, SCENARIO_TIMEOUT_MS, startRunner } from './swee
 /** The runner gives up first, so that a scenario that hangs leaves it ready for the next one. */
 const TIMEOUT = { timeout: 2 * SCENARIO_TIMEOUT_MS };
 
+const SCENARIOS = { ...SITUATIONS, ...REGRESSIONS };
+
+/** The scenarios that `npm test` runs. The sample favors those in which requests or clusters could be mixed up. */
+const SAMPLED_TITLES: readonly string[] = [
+  'does not repeat an operation whose response is lost',
+  'confirms no takeover while the target shows the cluster as busy',
+  'prepares the move-out of a primary whose standby was moved out in the console',
+  'alerts and reminds everyone about a failed takeover',
+  'recreates the backup strategies after a takeover in the console',
+  'does not start while a third OCP may be using the hosts',
+  'reminds of an OBProxy that two requests need in different orders',
+  'keeps the host of an OBProxy without a target',
+  'reminds of an OBProxy that moves out after a cancellation',
+  'asks again if the source takes an OBProxy back between two migrations',
+  'pauses after the canary',
+  'pauses if the heartbeat is missing',
+] satisfies (keyof typeof SCENARIOS)[];
+
 export const [SAMPLED_SCENARIOS, REMAINING_SCENARIOS] = partition(
-  Object.entries<Scenario>({ ...SITUATIONS, ...REGRESSIONS }),
-  ([, scenario], index) => index % getSamplingInterval(scenario) === 0,
+  Object.entries<Scenario>(SCENARIOS),
+  ([title]) => SAMPLED_TITLES.includes(title),
 );
-
-/** The sample takes about one in this many scenarios. It favors those in which requests or clusters could be mixed up. */
-function getSamplingInterval({ setup }: Scenario): number {
-  if (setup.requests.length > 1) return 1;
-
-  const migrations = setup.requests.flatMap((request) => request.migrations);
-  const clusters = migrations.flatMap((name) => MIGRATIONS[name]);
-  return clusters.length > 1 ? 4 : 20;
-}
 
 export function testScenarios(scenarios: readonly [title: string, scenario: Scenario][]): void {
   // A runner uses bundled code, which is faster than code that Vitest has loaded.
