@@ -80,9 +80,10 @@ describe('the list of active requests', () => {
 });
 
 describe('the list of ended requests', () => {
-  // C ends at minute 1 but is not archived, B at minute 2, and A at minute 3. D is still open.
+  // C ends at minute 1 but is not archived, B at minute 2, and A at minute 3. D is still open. All but A are for
+  // the same cluster.
   beforeEach(async () => {
-    await open(C, 'cart', { minute: -1 });
+    await open(C, 'orders', { minute: -1 });
     await cancel(C, { minute: 1 });
     await cancel(A, { minute: 3 });
     await store.archive(A);
@@ -99,7 +100,8 @@ describe('the list of ended requests', () => {
   });
 
   it("is filtered by a cluster's name, in any case, before the limit applies", async () => {
-    expect(toIds(await store.listEnded(HIGH_LIMIT, 'ORDERS'))).toEqual([B]);
+    expect(toIds(await store.listEnded(HIGH_LIMIT, 'ORDERS'))).toEqual([B, C]);
+    expect(toIds(await store.listEnded(HIGH_LIMIT, 'payments'))).toEqual([A]);
     expect(toIds(await store.listEnded(1, 'ORDERS'))).toEqual([B]);
   });
 });
@@ -118,6 +120,16 @@ describe('a new request', () => {
 });
 
 describe('a read', () => {
+  it('finds each of two archived requests for one cluster, with its own cursor', async () => {
+    await open(C, 'orders', { minute: 3 });
+    await cancel(C, { minute: 4 });
+    await store.archive(C);
+    await store.saveCursor(B, { postedSeq: 2 });
+
+    expect(await store.read(B)).toMatchObject({ id: B, cursor: { postedSeq: 2 } });
+    expect(await store.read(C)).toMatchObject({ id: C, cursor: { postedSeq: 0 } });
+  });
+
   it('does not find an archived request by the end of its ID', async () => {
     expect(await store.read('BBB')).toBeUndefined();
   });

@@ -14,6 +14,7 @@ import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts
 import { listFollowUps } from '../../../../src/domain/follow-up/open-follow-ups.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import {
+  buildClusterSpec,
   CARDS,
   GRACE,
   LOYALTY,
@@ -127,6 +128,24 @@ describe('a cluster that was rolled back', () => {
       { kind: 'credential-import', cluster: PAYMENTS, ocps: ['hz'] },
     ]);
   });
+
+  it.each([
+    { inTarget: true, inSource: false, kind: 'backup-check' },
+    { inTarget: false, inSource: true, kind: 'first-backup' },
+  ])(
+    "needs the $kind that the source's version calls for, although the target's differs",
+    ({ inTarget, inSource, kind }) => {
+      const backups = { ...buildClusterSpec().backups, needsFirstBackup: inTarget || undefined };
+      const builder = buildRequest({ migrations: [[buildClusterSpec({ backups })]] })
+        .approve()
+        .moveOut()
+        .end('rolled-back');
+      builder.check({ ocps: ['hz'], backups: PAY_IS_ON, needsFirstBackup: inSource });
+      builder.closeFollowUps({ kind: 'credential-import' });
+
+      expect(listOpen(builder)).toEqual([{ kind, cluster: PAYMENTS, ocps: ['hz'] }]);
+    },
+  );
 
   it('needs only a check of its location if its move-out never finished', () => {
     const builder = buildRequest().approve().start().startTask('move-out').end('rolled-back');

@@ -3,6 +3,7 @@
  * and a heartbeat that is more than 15 minutes off means downtime.
  */
 import { describe, expect, it } from 'vitest';
+import type { StartPolicy } from '../../../../src/domain/events/events.ts';
 import { writeHeartbeatAndPauseIfLate } from '../../../../src/engine/request/downtime-guard.ts';
 import { createIdleEngine, DISK_FULL_ERROR, failWith } from '../../../support/app/idle-engine.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
@@ -25,13 +26,19 @@ describe('the downtime guard', () => {
     expect(await listNewEvents()).toEqual([]);
   });
 
-  it('pauses an approved request after more than 15 minutes without a heartbeat', async () => {
-    const { engine, listNewEvents } = await createEngineWithHeartbeat(4.9, buildRequest().approve());
+  it.each<StartPolicy>([{ kind: 'on-approval' }, { kind: 'off-peak' }, { kind: 'at', at: isoAtMinute(60) }])(
+    'pauses an approved request with the start $kind after more than 15 minutes without a heartbeat',
+    async (start) => {
+      const { engine, listNewEvents } = await createEngineWithHeartbeat(
+        4.9,
+        buildRequest({ start }).approve(),
+      );
 
-    await writeHeartbeatAndPauseIfLate(engine);
+      await writeHeartbeatAndPauseIfLate(engine);
 
-    expect(await listNewEvents()).toMatchObject([{ type: 'paused', downSince: isoAtMinute(4.9) }]);
-  });
+      expect(await listNewEvents()).toMatchObject([{ type: 'paused', downSince: isoAtMinute(4.9) }]);
+    },
+  );
 
   it('pauses an approved request if the clock was set back by more than 15 minutes', async () => {
     const { engine, listNewEvents } = await createEngineWithHeartbeat(35.1, buildRequest().approve());

@@ -143,8 +143,8 @@ describe('the preselected approvers', () => {
     },
     {
       title:
-        'are no one if a group is configured and the users alone are too few, because an empty field notifies the groups',
-      users: ['U1'],
+        'are no one if a group is configured and too few of the users can approve, because an empty field notifies the groups',
+      users: ['U0ADA', 'U0OUTSIDE', 'U1'],
       groups: ['S0DBA'],
       expected: [],
     },

@@ -17,14 +17,17 @@ import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clu
 import { buildForm } from '../../../support/views/forms.ts';
 
 const orders = buildClusterFacts({ proxyClusters: ['odp'] });
-const migrations = [[orders], [buildClusterFacts({ name: 'crm', hosts: [] })]];
+const migrations = [
+  [orders],
+  [buildClusterFacts({ name: 'crm', hosts: [{ ...buildExampleHost(4), services: [] }] })],
+];
 const values = {
   reason: 'Change 4812',
   approvers: ['W0GRACE', 'S0DBA'],
   start: { kind: 'at', at: '2026-11-03T01:00:00Z' } as const,
   target: MANUAL_TAKEOVER,
   pauseAfterFirst: true,
-  retainedHosts: ['10.0.0.2'],
+  retainedHosts: ['10.0.0.2', '10.0.0.4'],
 };
 const form = buildForm(migrations, undefined, { values });
 
@@ -126,15 +129,26 @@ describe("the source's record of a cluster's address", () => {
   ])('$title', ({ hasMoveOutOptions, proxyClusters, keepClusterInfo }) => {
     const links = proxyClusters === undefined ? ({ hasUnknownProxyLinks: true } as const) : { proxyClusters };
     const facts = buildClusterFacts(links, { hasMoveOutOptions });
+    const unlinked = buildClusterFacts({ name: 'crm', hosts: [] }, { hasMoveOutOptions });
 
-    expect(toRequestSpec(buildForm([[facts]], 'sh')).keepClusterInfo).toBe(keepClusterInfo);
+    expect(toRequestSpec(buildForm([[unlinked], [facts]], 'sh')).keepClusterInfo).toBe(keepClusterInfo);
+  });
+
+  it("is retained for an OBProxy that moves last, even if an earlier cluster's OBProxy moves first", () => {
+    const hosts = [{ ...buildExampleHost(4), services: [{ type: 'OB_PROXY', name: 'crm-proxy' }] }];
+    const crm = buildClusterFacts({ name: 'crm', hosts });
+
+    expect(toRequestSpec(buildForm([[crm], [orders]], 'sh'))).toMatchObject({
+      proxies: [{ order: 'proxy-first' }, { order: 'clusters-first' }],
+      keepClusterInfo: true,
+    });
   });
 });
 
 describe('a form from which clusters were excluded after the target had named its needs', () => {
   /**
    * `orders` has an OBProxy, and `crm` has no known one. `gone:1` and `gone:2` are no longer in the form. A proxyro
-   * password was entered for every cluster that is not in `clustersWithoutProxyro`. Only `orders` has hosts.
+   * password was entered for every cluster that is not in `clustersWithoutProxyro`.
    */
   function buildReducedForm(clustersWithoutProxyro: string[] = []): FormModel {
     const { takeoverRequirements } = buildForm(migrations, 'sh');

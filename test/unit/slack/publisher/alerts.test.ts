@@ -7,6 +7,7 @@
  * the decision has its own reply.
  */
 import { describe, expect, it } from 'vitest';
+import type { ClusterCheck } from '../../../../src/domain/cluster/cluster-check.ts';
 import { renderReply } from '../../../../src/slack/views/thread/reply-blocks.ts';
 import { MemoryThread } from '../../../support/views/memory-thread.ts';
 import {
@@ -280,6 +281,21 @@ describe('the alerts of several migrations', () => {
       script: `move out, sh down, next migration, moved out by hand => 🚨 @operators #channel, 🚨 @operators #channel`,
     },
   ]);
+
+  it.each<{ trouble: string; finding: Partial<ClusterCheck> }>([
+    { trouble: 'has unknown backups', finding: { backups: { points: { kind: 'unreadable' } } } },
+    { trouble: 'is managed twice', finding: { ocps: ['hz', 'sh'] } },
+  ])('give a stall its all-clear even while an earlier cluster $trouble', async ({ finding }) => {
+    const builder = buildThreadRequest().approve().migrate().nextMigration();
+    builder.start().startTask('move-out').stall({ reason: 'task-failed' }).recheck(finding);
+    const thread = new MemoryThread();
+    await thread.sync(builder);
+
+    await thread.sync(builder.record({ type: 'stall-cleared' }));
+    await thread.sync(builder.waitMinutes(1));
+
+    expect(thread.posts.at(-1)?.topic).toEqual({ kind: 'all-clear', migrationIndexes: [1] });
+  });
 
   it('leave a blocked migration that Moveout gave up out of the all-clear for the other one', async () => {
     const builder = buildThreadRequest().approve();

@@ -7,12 +7,16 @@
  */
 import { WebAPIPlatformError, WebClient } from '@slack/web-api';
 import { describe, expect, it, vi } from 'vitest';
+import { createEngine } from '../../../../src/engine/engine.ts';
 import type { Engine } from '../../../../src/ports/engine.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
 import { DEFAULT_PUBLISHER_INTERVALS } from '../../../../src/slack/publisher/intervals.ts';
 import { createPublisher } from '../../../../src/slack/publisher/publisher.ts';
 import type { MessageContent } from '../../../../src/slack/text/blocks.ts';
+import { createIdleEngine } from '../../../support/app/idle-engine.ts';
+import { createIdleSlack } from '../../../support/app/idle-slack.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { runStory, type StoryDriver } from '../../../support/stories/story.ts';
 import type { ExampleBuilder } from '../../../support/views/example-builder.ts';
 import { createSnapshotView, THREAD_ADMIN } from '../../../support/views/memory-thread.ts';
@@ -187,6 +191,36 @@ describe('the card', () => {
                5 min (clock set back 5 min) => edit card`,
     },
   ]);
+
+  it('gets no identical edit after the last messages of another request', async () => {
+    const canceled = buildRequest({}, { id: 'MO-000000' }).cancel();
+    const { engine, requestStore, id } = await createIdleEngine(buildRequest(), [canceled]);
+    await requestStore.saveCursor(id, { postedSeq: 1, card: { channel: 'C0ONCALL', ts: 'open' } });
+    await requestStore.saveCursor(canceled.id, {
+      postedSeq: 1,
+      card: { channel: 'C0ONCALL', ts: 'canceled' },
+    });
+    const editedCards: string[] = [];
+    const publish = createPublisher(
+      { ...(await createIdleSlack()), engine: createEngine(engine), cursors: requestStore },
+      {
+        post: async () => 'reply',
+        async edit({ ts }, render) {
+          render();
+          editedCards.push(ts);
+          return { ok: true };
+        },
+        stop() {},
+      },
+      { ...engine, timeouts: { ...engine.timeouts, ...DEFAULT_PUBLISHER_INTERVALS } },
+    );
+
+    await publish(id);
+    await publish(canceled.id);
+    await publish(id);
+
+    expect(editedCards).toEqual(['open', 'canceled']);
+  });
 });
 
 describe('the thread', () => {
