@@ -67,6 +67,10 @@ describe('the demo', () => {
     await page.keyboard.press('Enter');
     await welcome.waitFor({ state: 'detached' });
 
+    // After a slow submission, the dialog stays open to report the result, and keeps the focus.
+    await page.keyboard.press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+
     await press(page.getByRole('link', { name: 'Switch to Grace' }));
     await page.waitForURL(/as=U0GRACE/);
 

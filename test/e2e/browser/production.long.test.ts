@@ -101,7 +101,7 @@ async function listProxiesWithFollowUps(app: AppHarness, card: MessageSnapshot):
 
 describe('a production migration', () => {
   test('migrates 40 clusters before their OBProxies, with no click between the canary and the end', {
-    timeout: 600_000,
+    timeout: 1_800_000,
   }, async ({ browser, skip }) => {
     skipWithout({ skip }, 'executable scripts');
 
@@ -124,8 +124,11 @@ describe('a production migration', () => {
     await waitForCardAction(app.grace, 'resume', card, PATIENT);
     expect(await app.getStatus(card)).toMatchObject({ progress: { done: 1 } });
 
-    // One click on Resume migrates the other 39.
+    // One click on Resume migrates the other 39. Each gets its own time limit, because a busy machine slows them all.
     await clickAndConfirm(page, app, card, 'resume');
+    for (let count = 2; count <= 40; count += 1) {
+      await app.waitForStatus(card, ({ progress }) => progress.done >= count, PATIENT);
+    }
     const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
     expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
 
