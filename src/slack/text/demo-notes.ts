@@ -23,5 +23,5 @@ export function formatDemoNote(kinds: readonly FollowUpKind[], { isDemo }: ViewC
     .map((kind) => `"${FOLLOW_UP_TITLES[kind]}"`);
   if (!isDemo || titles.length === 0) return undefined;
 
-  return `_The demo only needs ${joinItems(titles)} confirmed._`;
+  return `_There is nothing to do here for ${joinItems(titles)}. The demo only needs your confirmation._`;
 }
