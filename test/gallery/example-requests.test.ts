@@ -1,4 +1,6 @@
-/** The compiler checks that every phase, pause, problem and follow-up has a scenario. This checks that each leads there. */
+/**
+ * The compiler checks that every phase, pause, problem and follow-up has a scenario. This checks that each leads there.
+ */
 import { expect, it } from 'vitest';
 import type { RequestStatus } from '../../src/domain/status/status.ts';
 import { listExamples } from '../support/views/example-requests.ts';

@@ -1,4 +1,6 @@
-/** The commands' messages about a large job: 30 requests, and 300 clusters with long names. App Home is not a message. */
+/**
+ * The commands' messages about a large job: 30 requests, and 300 clusters with long names. App Home is not a message.
+ */
 import { expect, it } from 'vitest';
 import { LARGE_JOB_SAMPLES } from './overviews.ts';
 import { formatSample, toPayload } from './sample.ts';

@@ -37,7 +37,8 @@ describe('a backup storage whose name the target already has', () => {
 
       await story.request();
 
-      // The first strategy registers the target's first storage. Each of the others is rejected once, and then names its ID.
+      // The first strategy registers the target's first storage. Each of the others is rejected once, and then names
+      // its ID.
       await waitAndExpect(story, ['migrated', 'migrated']);
       const onFirstStorage = { obBackupServiceStorageConfig: { storageId: 1 } };
       expect(story.sh.state().backups).toMatchObject([onFirstStorage, onFirstStorage, onFirstStorage]);

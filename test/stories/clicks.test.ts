@@ -212,7 +212,8 @@ describe('a confirmation', () => {
       const expired = await sendClick(trial, 'cancel', {}, REQUESTER);
       await trial.tryAction('cancel', { user: ADMIN });
 
-      // The first learns who was faster. The engine gets the spec and the unreachable OCP that they saw, and no secrets.
+      // The first learns who was faster. The engine gets the spec and the unreachable OCP that they saw, and no
+      // secrets.
       const handle = vi.spyOn(trial.getEngine(), 'handleAction');
       await late?.submit();
       expect(late?.text()).toContain(`@${ADMIN}`);

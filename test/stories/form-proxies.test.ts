@@ -76,7 +76,8 @@ describe('the form', () => {
       expect(getRequest().spec.migrations).toMatchObject([[{ retainedHosts: [] }]]);
     }));
 
-  // The canary is checked by default above five clusters, but its pause would keep an OBProxy that moves first out for long.
+  // The canary is checked by default above five clusters, but its pause would keep an OBProxy that moves first out for
+  // long.
   it('selects all clusters of an OBProxy, and checks the canary only if that OBProxy moves last', () =>
     runTrial({ inventory: buildProxiedInventory(12) }, async (trial) => {
       const form = await trial.openForm('');

@@ -64,7 +64,10 @@ function keepListing(seconds: number, changes: ApiData = {}): Responder {
   return respondIf(({ secondsSince }) => secondsSince('moveOut') < seconds, addLastSeen);
 }
 
-/** Expects `payments` and its strategies in the target, its hosts gone from the source, and no false report of an outage. */
+/**
+ * Expects `payments` and its strategies in the target, its hosts gone from the source, and no false report of an
+ * outage.
+ */
 function expectMigrated({ getStatus, hz, sh, world }: Trial, strategyCount = 2): void {
   expect(getStatus()).toMatchObject({ phase: 'completed', problems: [] });
   expect(sh.state().clusters.at(-1)).toMatchObject({ name: 'payments', status: 'RUNNING' });

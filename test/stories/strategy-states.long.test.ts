@@ -209,7 +209,8 @@ describe('a failed setup task', () => {
       story.vary({ 'GET .*backupStrategy': rejectCall, ...FAILED_TASK });
       await story.checkFollowUps();
 
-      // The strategy that is listed again is still the half-finished one, and must not be taken for one from the console.
+      // The strategy that is listed again is still the half-finished one, and must not be taken for one from the
+      // console.
       story.vary(FAILED_TASK);
       await story.checkFollowUps();
       expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
@@ -219,7 +220,8 @@ describe('a failed setup task', () => {
 describe('a strategy that is done', () => {
   it('causes nothing if its tenant is dropped the next day, while another strategy is still checked', () =>
     runStory({ clusters: ['billing', 'payments'] }, async (story) => {
-      // The strategy of `invoices` is done. That of `ledger` is missing, so the backups of `billing` are still read hourly.
+      // The strategy of `invoices` is done. That of `ledger` is missing, so the backups of `billing` are still read
+      // hourly.
       await story.request({ hasCanary: true });
       await story.waitHours(20);
       const eventCount = story.countEvents();

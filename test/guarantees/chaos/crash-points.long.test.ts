@@ -1,6 +1,7 @@
 /**
- * Kills Moveout right before and right after each of its calls to an OCP, to Slack and to the storage. Every crash point
- * gets a run of its own in the simulated world, in which Moveout restarts and must send each operation exactly once.
+ * Kills Moveout right before and right after each of its calls to an OCP, to Slack and to the storage. Every crash
+ * point gets a run of its own in the simulated world, in which Moveout restarts and must send each operation exactly
+ * once.
  */
 import { expect, it } from 'vitest';
 import type { MigrationOutcome } from '../../../src/domain/events/events.ts';
@@ -15,7 +16,10 @@ interface CrashCase {
   readonly strategiesInTarget: number;
 }
 
-/** Waits for the end. A crash between an intent and its call stalls the migration, and an operator then repeats the call. */
+/**
+ * Waits for the end. A crash between an intent and its call stalls the migration, and an operator then repeats the
+ * call.
+ */
 async function finishMigration(story: StoryDriver, outcome: MigrationOutcome): Promise<void> {
   for (let round = 0; round < 10 && story.listStates()[0] !== outcome; round += 1) {
     await story.waitMinutes(10);

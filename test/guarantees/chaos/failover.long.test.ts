@@ -1,4 +1,7 @@
-/** Two real bots share a database, and one of them holds the lease. `kill-runner.ts` has the guarantees that are checked. */
+/**
+ * Two real bots share a database, and one of them holds the lease. `kill-runner.ts` has the guarantees that are
+ * checked.
+ */
 import { expect, it } from 'vitest';
 import { OCEANBASE } from '../../support/storage/database-server.ts';
 import { describeDatabase } from '../../support/storage/database-suite.ts';

@@ -1,7 +1,7 @@
 /**
  * Properties that every status must have. They are checked after each step of random walks through the model checker's
- * world, in which Moveout migrates `payments` from OCP hz to OCP sh while OCPs fail and users interfere. A second migration
- * stays queued, and the request may be paused or canceled.
+ * world, in which Moveout migrates `payments` from OCP hz to OCP sh while OCPs fail and users interfere. A second
+ * migration stays queued, and the request may be paused or canceled.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -104,7 +104,9 @@ function listSamples(walk: Walk): readonly StatusSample[] {
   return samples;
 }
 
-/** Checks every sample of many walks. `check` returns how many cases it covered, so that the test cannot pass vacuously. */
+/**
+ * Checks every sample of many walks. `check` returns how many cases it covered, so that the test cannot pass vacuously.
+ */
 function assertAlways(check: (sample: StatusSample) => number): void {
   let caseCount = 0;
   const property = fc.property(walks, (walk) => {

@@ -57,9 +57,9 @@ export const REGRESSIONS = {
     steps: [{ on: 'proxies-left', do: 'storage', mode: 'full', seconds: 400 }],
   },
 
-  // The hosts are seen gone. While the takeover waits for sh, someone takes the cluster back in hz's console, which adds
-  // them again, and later moves it out without them. Then hz lists no hosts by mistake. Moveout must not rely on what it
-  // saw before the cluster was back (`deletesHostsBeforeTakeover`).
+  // The hosts are seen gone. While the takeover waits for sh, someone takes the cluster back in hz's console, which
+  // adds them again, and later moves it out without them. Then hz lists no hosts by mistake. Moveout must not rely on
+  // what it saw before the cluster was back (`deletesHostsBeforeTakeover`).
   'checks the hosts again after the cluster was back in the source': {
     setup: { requests: [{ migrations: ['coupons'] }], isPermissive: true },
     steps: [
@@ -71,9 +71,9 @@ export const REGRESSIONS = {
     ],
   },
 
-  // Someone moves the standby of orders out in the console, so that coupons goes first. Its move-out is lost in a restart,
-  // and it stalls. The operator then retries orders, whose OBProxy must move out first. Moveout must ask for that only
-  // once, when coupons no longer waits for an operator (`staysWithinLimits`).
+  // Someone moves the standby of orders out in the console, so that coupons goes first. Its move-out is lost in a
+  // restart, and it stalls. The operator then retries orders, whose OBProxy must move out first. Moveout must ask for
+  // that only once, when coupons no longer waits for an operator (`staysWithinLimits`).
   "asks for a migration's OBProxy only in its turn, although its standby has left already": {
     setup: {
       requests: [{ migrations: ['orders', 'coupons'], isProxied: true }],
@@ -86,8 +86,8 @@ export const REGRESSIONS = {
     ],
   },
 
-  // Someone takes the cluster over in bj while Moveout cannot reach that OCP, so sh takes it over too. The migration then
-  // stalls on the backups of loyalty. Once bj is back, Moveout must name both OCPs (`showsEveryManager`).
+  // Someone takes the cluster over in bj while Moveout cannot reach that OCP, so sh takes it over too. The migration
+  // then stalls on the backups of loyalty. Once bj is back, Moveout must name both OCPs (`showsEveryManager`).
   'shows a second manager in a third OCP while the migration is stalled on its backups': {
     setup: { requests: [{ migrations: ['loyalty'] }], hasThirdOcp: true, isPermissive: true },
     steps: [

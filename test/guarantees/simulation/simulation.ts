@@ -91,7 +91,10 @@ async function finishRequests(world: World, checker: Checker): Promise<void> {
   }
 }
 
-/** Skips the wait for the next night, if all open requests are scheduled. A stall ends it, because nothing is sampled meanwhile. */
+/**
+ * Skips the wait for the next night, if all open requests are scheduled. A stall ends it, because nothing is sampled
+ * meanwhile.
+ */
 async function sleepUntilNextStart(world: World): Promise<void> {
   const { bot, storage } = world;
   const waits = storage.listRequests().map((request) => {

@@ -39,8 +39,8 @@ const REJECT_TAKEOVER: Step = {
 };
 
 /**
- * `npm test` runs them as they are. The generator adds random steps, and chooses whatever their setup omits, so a setup may
- * state a default to fix it. Their order and number decide which seed gets which one.
+ * `npm test` runs them as they are. The generator adds random steps, and chooses whatever their setup omits, so a setup
+ * may state a default to fix it. Their order and number decide which seed gets which one.
  */
 export const SITUATIONS = {
   // --- Guarantee 1: nothing is sent twice ---
@@ -133,7 +133,8 @@ export const SITUATIONS = {
 
   // The takeover of the primary succeeds, but sh shows it as OPERATING for longer than the two minutes after which
   // Moveout stalls.
-  // It must confirm the takeover, and go on to the standby, only once the primary is RUNNING (`confirmsOnlyFinishedOperations`).
+  // It must confirm the takeover, and go on to the standby, only once the primary is RUNNING
+  // (`confirmsOnlyFinishedOperations`).
   'confirms no takeover while the target shows the cluster as busy': {
     setup: { requests: [{ migrations: ['orders'] }] },
     steps: [{ on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'operating', seconds: 200 }],
@@ -512,8 +513,8 @@ export const SITUATIONS = {
     ],
   },
 
-  // While the precheck of sh is down, someone takes the cluster over in bj. Moveout sees that, and bj then lists nothing,
-  // as during a restart. When sh is back, Moveout must not take the cluster over (`neverCausesTwoManagers`).
+  // While the precheck of sh is down, someone takes the cluster over in bj. Moveout sees that, and bj then lists
+  // nothing, as during a restart. When sh is back, Moveout must not take the cluster over (`neverCausesTwoManagers`).
   'waits for an OCP that was seen with the cluster and then lists nothing': {
     setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true, isPermissive: true },
     steps: [
@@ -794,8 +795,8 @@ export const SITUATIONS = {
   // everyone of that (`remindsAboutProxies`).
   'keeps the source until an OBProxy has followed its clusters': { setup: CLUSTERS_FIRST, steps: [] },
 
-  // A user confirms the move of an OBProxy that is still in hz. Moveout must not allow the shutdown of hz while it lists
-  // the OBProxy (`keepsSourceForProxies`).
+  // A user confirms the move of an OBProxy that is still in hz. Moveout must not allow the shutdown of hz while it
+  // lists the OBProxy (`keepsSourceForProxies`).
   'keeps the source for an OBProxy whose move was confirmed by mistake': {
     setup: { requests: [{ migrations: ['payments'], isProxied: true }] },
     steps: [{ on: 'ended', after: 30, do: 'click', button: 'close-follow-ups' }],
@@ -842,8 +843,8 @@ export const SITUATIONS = {
     steps: [FAIL_TAKEOVER, { on: 'stalled', do: 'wait', seconds: 400 }],
   },
 
-  // Someone moves the OBProxy out unasked, before the approval. Its cluster then leaves, so Moveout must remind everyone
-  // of the OBProxy, although hz no longer lists it (`remindsAboutProxies`).
+  // Someone moves the OBProxy out unasked, before the approval. Its cluster then leaves, so Moveout must remind
+  // everyone of the OBProxy, although hz no longer lists it (`remindsAboutProxies`).
   'reminds of an OBProxy that moves out before the approval': {
     setup: { requests: [{ migrations: ['payments'], isProxied: true, approvedAfterMinutes: 8 }] },
     steps: [{ on: 'requested', after: 20, do: 'proxy', ocp: 'hz', action: 'move-out' }],

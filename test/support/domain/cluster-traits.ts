@@ -1,6 +1,6 @@
 /**
- * Describes a cluster by how it differs from `orders:1002` in OCP hz, which is a healthy primary on the hosts `orders-1`
- * to `orders-3`, and has no backup strategy and no target.
+ * Describes a cluster by how it differs from `orders:1002` in OCP hz, which is a healthy primary on the hosts
+ * `orders-1` to `orders-3`, and has no backup strategy and no target.
  *
  * ```ts
  * listFindings('operating', 'with a running task');

@@ -1,5 +1,6 @@
 /**
- * Starts throwaway database servers, each in an empty directory and on a free port. `.ci/install-databases` installs them.
+ * Starts throwaway database servers, each in an empty directory and on a free port. `.ci/install-databases` installs
+ * them.
  */
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';

@@ -27,7 +27,9 @@ const manifest = parseAppManifest(readFileSync('manifest.yml', 'utf8'));
 /** A clicked message's `ts` must sort after those of the world's cards, or it would count as an outdated card. */
 const CLOCK_OFFSET_MS = 9_990_000_000_000;
 
-/** Starts the world's bot, and connects a Slack client to it. Each of the bot's Slack calls takes `latencyMs` longer. */
+/**
+ * Starts the world's bot, and connects a Slack client to it. Each of the bot's Slack calls takes `latencyMs` longer.
+ */
 export async function startWithSlackClient(world: World, latencyMs = 0) {
   const workspace = createWorkspace({ seed: exampleWorkspace, manifest, now: () => CLOCK_OFFSET_MS + now() });
   /** The views and acknowledgments that Slack has received, as JSON. */

@@ -296,7 +296,9 @@ export async function skipBackups(story: Pick<StoryDriver, 'waitMinutes' | 'tryA
   await story.waitMinutes(1);
 }
 
-/** Waits some minutes, after which the migrations must be in these states. The default is enough for three migrations. */
+/**
+ * Waits some minutes, after which the migrations must be in these states. The default is enough for three migrations.
+ */
 export async function waitAndExpect(
   story: StoryDriver,
   states: readonly StoryState[],

@@ -18,7 +18,10 @@ import {
   PROBLEM_SCENARIOS,
 } from './state-scenarios.ts';
 
-/** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names, half of them Chinese. */
+/**
+ * One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names, half of them
+ * Chinese.
+ */
 const SIZES = ['single', 'pair', 'batch', 'large'] as const;
 export type Size = (typeof SIZES)[number];
 

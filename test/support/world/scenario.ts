@@ -96,13 +96,17 @@ export interface Setup {
   readonly hasNamesakes?: boolean;
   /** Moveout can run a command that prints a cluster's current password. */
   readonly hasPasswordCommand?: boolean;
-  /** An OCP takes over a cluster that another one still manages, as the specification assumes of real ones. By default, it refuses. */
+  /**
+   * An OCP takes over a cluster that another one still manages, as the specification assumes of real ones. By default,
+   * it refuses.
+   */
   readonly isPermissive?: boolean;
 }
 
 /**
- * A kind of stored event. `started` follows the first precheck, and a `-sent` milestone is the intent, right before the call.
- * `moved-out` confirms a move-out, `stalled` includes blockers and rejections, and `decided` is a recovery action.
+ * A kind of stored event. `started` follows the first precheck, and a `-sent` milestone is the intent, right before the
+ * call. `moved-out` confirms a move-out, `stalled` includes blockers and rejections, and `decided` is a recovery
+ * action.
  */
 export type Milestone =
   | 'requested'
@@ -241,7 +245,9 @@ export type Action =
   | { readonly do: 'restart'; readonly seconds: number; readonly losesHeartbeat?: boolean }
   /** Kills the process right before or after one of its next calls. `crashPoint` counts both moments of each call. */
   | { readonly do: 'crash'; readonly crashPoint: number }
-  /** Removes an OCP from the settings, and restarts the process. It returns when the faults end, if it is still needed. */
+  /**
+   * Removes an OCP from the settings, and restarts the process. It returns when the faults end, if it is still needed.
+   */
   | { readonly do: 'remove-ocp'; readonly ocp: OcpName }
   /** The next task in the OCP loses a host, or all takeovers of new hosts fail their clock check. */
   | { readonly do: 'fail-task' | 'fail-clock-check'; readonly ocp: OcpName }
@@ -257,14 +263,15 @@ export type Action =
   /** Sets the wall clock forward, or back if `bySeconds` is negative. */
   | { readonly do: 'set-clock'; readonly bySeconds: number }
   /**
-   * Clicks a button of the request that reached the milestone, and confirms it 2.5 seconds later. A number selects among
-   * those that it has. Nothing happens if it has no such button. The user enters the right passwords if asked, and agrees
-   * to continue without each OCP that the confirmation names as unreachable. `close-follow-ups` closes only the first one.
+   * Clicks a button of the request that reached the milestone, and confirms it 2.5 seconds later. A number selects
+   * among those that it has. Nothing happens if it has no such button. The user enters the right passwords if asked,
+   * and agrees to continue without each OCP that the confirmation names as unreachable. `close-follow-ups` closes only
+   * the first one.
    */
   | { readonly do: 'click'; readonly button: ActionKind | number; readonly user?: UserName }
   /**
-   * Keeps the operator away for this long. They come once all steps and faults have ended and Moveout cannot go on, repair
-   * every OCP, and follow the card's advice.
+   * Keeps the operator away for this long. They come once all steps and faults have ended and Moveout cannot go on,
+   * repair every OCP, and follow the card's advice.
    */
   | { readonly do: 'wait'; readonly seconds: number };
 

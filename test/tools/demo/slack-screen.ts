@@ -53,8 +53,8 @@ export async function showFilledFields(reader: UserDriver, form: ModalDriver): P
 }
 
 /**
- * Returns a function that shows the progress in a card's thread until `hasEnded` holds. The bot keeps editing one reply,
- * and each finished step is shown once.
+ * Returns a function that shows the progress in a card's thread until `hasEnded` holds. The bot keeps editing one
+ * reply, and each finished step is shown once.
  */
 export function createProgressFollower(reader: UserDriver, card: MessageSnapshot) {
   const shownSteps = new Set<string>();

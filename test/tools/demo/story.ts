@@ -67,7 +67,8 @@ async function playRequest(): Promise<MessageSnapshot> {
 }
 
 async function playMoveOut(): Promise<void> {
-  // The kill comes before OCP hz can report its success, so the bot cannot send the takeover, however busy the machine is.
+  // The kill comes before OCP hz can report its success, so the bot cannot send the takeover, however busy the machine
+  // is.
   let isKilled = false;
   stage.hz.subscribe(() => {
     if (isKilled || stage.hz.state().tasks.at(-1)?.record.status !== 'SUCCESSFUL') return;

@@ -1,6 +1,6 @@
 /**
- * The file that `--env` names. Moveout accepts only what systemd and Docker Compose read in the same way, so that `doctor`
- * checks the settings that the service gets. `hunter` stands for a secret, which no message may show.
+ * The file that `--env` names. Moveout accepts only what systemd and Docker Compose read in the same way, so that
+ * `doctor` checks the settings that the service gets. `hunter` stands for a secret, which no message may show.
  */
 import { writeFile } from 'node:fs/promises';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -61,8 +61,8 @@ describe('parsing a settings file', () => {
     expect(parseVariables(text)).toEqual(expected);
   });
 
-  // `advice` is a part of the message. For a value that programs may read differently, it is to use single quotes, or
-  // double quotes if single ones cannot hold that value.
+  // For a value that programs may read differently, the advice is to use single quotes, or double quotes if single
+  // ones cannot hold that value.
   it.each<{ mistake: string; line: string; advice: string }>([
     { mistake: 'a colon instead of =', line: 'B: hunter', advice: 'NAME=value' },
     { mistake: 'no name', line: '=hunter', advice: 'NAME=value' },

@@ -6,7 +6,9 @@ import { type CheckResult, type DiagnosticCheck, runChecks } from '../../../src/
 
 type DoctorSetup = Partial<Record<keyof DiagnosticOptions, object>>;
 
-/** The value of `leader` when doctor runs inside the running Moveout, as `/moveout doctor`, instead of in a terminal. */
+/**
+ * The value of `leader` when doctor runs inside the running Moveout, as `/moveout doctor`, instead of in a terminal.
+ */
 export const RUNNING_MOVEOUT = { wasShared: () => false };
 
 /** Creates doctor's checks. By default, it runs in a terminal, with no settings, Slack, storage or OCP. */
@@ -41,8 +43,8 @@ export function createHealthyOcp(name: string, overrides: object = {}) {
 }
 
 /**
- * Creates a Slack with a public channel, whose members are Moveout and the user U0ADA. It reports neither the scopes nor
- * the bot's app. `account` is what it says about any user.
+ * Creates a Slack with a public channel, whose members are Moveout and the user U0ADA. It reports neither the scopes
+ * nor the bot's app. `account` is what it says about any user.
  */
 export function createSlackStandIn({
   channel = {},

@@ -238,7 +238,8 @@ describe('the check that two OCPs are different servers', () => {
   });
 });
 
-// Doctor sends a precheck for a cluster that does not exist. An objection to that cluster shows that OCP allowed the call.
+// Doctor sends a precheck for a cluster that does not exist. An objection to that cluster shows that OCP allowed the
+// call.
 describe('the check of the permission to take over', () => {
   const CHECK_NAME = 'Takeover permission in OCP hz';
 

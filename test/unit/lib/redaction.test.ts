@@ -35,7 +35,8 @@ describe('masking a line', () => {
   });
 
   it('leaves an apostrophe alone if a secret consists only of quotes', () => {
-    // To find a secret that a shell has quoted, any run of quotes stands for its own. Here that would match every quote.
+    // To find a secret that a shell has quoted, any run of quotes stands for its own. Here that would match every
+    // quote.
     const mask = createMasker(["''''"]);
 
     expect(mask("it's")).toBe("it's");

@@ -117,8 +117,6 @@ describe('an error code with exactly one meaning', () => {
   });
 });
 
-// `wrong-password` is about the cluster's root@sys, `wrong-proxyro-password` about the user with which OBProxies log in
-// to it, and `wrong-ssh-credential` about OCP's access to its hosts.
 describe('an error code for which a wrong secret is one of several possible causes', () => {
   it.each<DocumentedError & { kind: FailureKind }>([
     {

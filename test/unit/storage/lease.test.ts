@@ -30,8 +30,8 @@ const waitSeconds = (seconds: number) => new Promise((resolve) => setTimeout(res
 afterEach(() => vi.useRealTimers());
 
 /**
- * Runs a process for a minute, releases its lease, and lists what happened. By default, the lease is free, and every call
- * to the store succeeds at once.
+ * Runs a process for a minute, releases its lease, and lists what happened. By default, the lease is free, and every
+ * call to the store succeeds at once.
  */
 async function traceLease(
   overrides: Partial<LeaseStore & Pick<LeaseCallbacks, 'beforeAttempt'>>,

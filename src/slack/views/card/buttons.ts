@@ -30,7 +30,8 @@ const DROPPABLE_ACTIONS: readonly CardAction[] = [
 ];
 
 /**
- * Renders a card's actions: the recommended one in green, the other likely ones, and a menu with overrides and the rest.
+ * Renders a card's actions: the recommended one in green, the other likely ones, and a menu with overrides and the
+ * rest.
  *
  * @param isPrivate Leaves out Approve and Reject, because approval happens only on the card in the channel.
  */

@@ -9,7 +9,10 @@ import type { Subject } from './subject.ts';
 
 const ROLE_DENIALS = ['own-request', 'not-in-channel', 'not-full-member', 'not-on-allowlist'];
 
-/** Requirement 13: only another member of the channel approves, and only once. Operators include the requester and the administrators. */
+/**
+ * Requirement 13: only another member of the channel approves, and only once. Operators include the requester and the
+ * administrators.
+ */
 export function enforcesPermissions(
   { user, button, result, clickedAt }: Entry<'click'>,
   { request }: Subject,
@@ -66,7 +69,10 @@ export function recoversTasksAsChosen(
   return call === (isTakeover && task.prohibitRollback ? 'abort' : 'rollback');
 }
 
-/** The source keeps the address of a primary for its OBProxies if that was approved, and the takeover gets their password. */
+/**
+ * The source keeps the address of a primary for its OBProxies if that was approved, and the takeover gets their
+ * password.
+ */
 export function keepsProxiesWorking(
   write: Entry<'write'>,
   { key, request: { spec } }: Subject,

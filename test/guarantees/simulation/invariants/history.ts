@@ -147,7 +147,10 @@ export function wasMovedOutInConsole(key: string, { journal }: World, since = 0)
     .some(({ at, cluster, action }) => at >= since && cluster === key && action === 'move-out');
 }
 
-/** Whether a move-out whose task Moveout did not see has emptied an OCP's list too recently to be believed, which takes five minutes. */
+/**
+ * Whether a move-out whose task Moveout did not see has emptied an OCP's list too recently to be believed, which takes
+ * five minutes.
+ */
 export function isEmptyListUnconfirmed(subject: Subject, world: World): boolean {
   const { migration, states } = subject;
   const hasEmptyList =

@@ -65,7 +65,9 @@ export function showsOnlyTrueManagers(subject: ShownSubject, world: World): bool
   return management.ocps.every((ocp) => managers.some((manager) => manager === ocp));
 }
 
-/** From a migration's approval to its end, while the OCPs respond, the status names every OCP that manages its cluster. */
+/**
+ * From a migration's approval to its end, while the OCPs respond, the status names every OCP that manages its cluster.
+ */
 export function showsEveryManager(subject: ShownSubject, world: World): boolean {
   const { migration, shown, managers } = subject;
   if (
@@ -81,7 +83,9 @@ export function showsEveryManager(subject: ShownSubject, world: World): boolean 
   return management.kind !== 'unmanaged' || managers.length === 0;
 }
 
-/** A cluster that has arrived in an OCP, and that no one has moved since, is not reported as unmanaged or managed twice. */
+/**
+ * A cluster that has arrived in an OCP, and that no one has moved since, is not reported as unmanaged or managed twice.
+ */
 export function raisesNoFalseAlarm(
   { key, migration, managers, status }: ShownSubject,
   world: World,

@@ -125,7 +125,10 @@ export function prechecksBeforeAbort(write: Entry<'write'>, subject: Subject, wo
   return listPrechecks(subject.key, 'hz', decision, world).at(-1)?.outcome === 'accepted';
 }
 
-/** Lists the prechecks that an OCP has run, including those that objected, as a standby's does before its primary arrives. */
+/**
+ * Lists the prechecks that an OCP has run, including those that objected, as a standby's does before its primary
+ * arrives.
+ */
 function listPrechecks(key: string, ocp: string, afterPosition: number, world: World): Entry<'write'>[] {
   return listWrites([key], world, 'takeOverPreCheck').filter(
     (precheck) => precheck.ocp === ocp && precheck.outcome !== 'unknown' && precheck.position > afterPosition,

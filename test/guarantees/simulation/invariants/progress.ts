@@ -65,7 +65,8 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
     problem.failure?.cause?.code === 'empty-lists' ||
     world.bot.settings.removedOcps.size > 0;
   // An empty host list is believed only if this migration's deletion was for the source's last hosts. It was not if the
-  // source had others, which have since gone away by themselves, or with a cluster that someone moved out in the console.
+  // source had others, which have since gone away by themselves, or with a cluster that someone moved out in the
+  // console.
   const requestClusters = subject.request.migrations.flatMap(({ clusters }) => clusters);
   const haveOtherHostsLeft =
     problem.failure?.cause?.code === 'empty-host-list' &&

@@ -88,7 +88,9 @@ function needsConfirmation(name: string, subject: Subject, world: World): boolea
   return askedIndex >= 0 || wasGoneAtStart(name, subject, world) || hasClusterLeft(subject, world);
 }
 
-/** Each OBProxy that needs a confirmation has a follow-up, and the morning's reminder names it and mentions everyone. */
+/**
+ * Each OBProxy that needs a confirmation has a follow-up, and the morning's reminder names it and mentions everyone.
+ */
 export function remindsAboutProxies(subject: ShownSubject, world: World): boolean {
   const names = listProxies(subject, world).filter((name) => needsConfirmation(name, subject, world));
   if (names.length === 0) return true;
@@ -107,7 +109,9 @@ export function remindsAboutProxies(subject: ShownSubject, world: World): boolea
   return mentionsEveryone && names.every(isReported);
 }
 
-/** An OBProxy's follow-up is closed only by a user, and only once the request's migrations of its clusters have ended. */
+/**
+ * An OBProxy's follow-up is closed only by a user, and only once the request's migrations of its clusters have ended.
+ */
 export function confirmsProxyOnlyAfterMigrations(
   { event }: Entry<'event'>,
   subject: Subject,

@@ -69,7 +69,10 @@ function listLostStrategies(subject: Subject, world: World): Strategy[] {
   );
 }
 
-/** After a takeover, the OCP has each strategy that can be recreated, unless it kept failing in a rollback or an operator accepted that. */
+/**
+ * After a takeover, the OCP has each strategy that can be recreated, unless it kept failing in a rollback or an
+ * operator accepted that.
+ */
 export function restoresBackups(subject: Subject, world: World): boolean {
   const { key, migration, managers, states } = subject;
   const [manager] = managers;
@@ -95,7 +98,10 @@ function canRecreate({ scope, storageUrl }: Strategy, { setup }: World): boolean
   return storageUrl.startsWith('/obbackup/') && (scope === CLUSTER_SCOPE || hasTenantApi);
 }
 
-/** Returns the follow-up with which a user confirms the first backup, if an OCP has recreated one of the cluster's strategies. */
+/**
+ * Returns the follow-up with which a user confirms the first backup, if an OCP has recreated one of the cluster's
+ * strategies.
+ */
 function findBackupConfirmation(
   { key, states, managers: [manager] }: Subject,
   { setup }: World,
@@ -119,7 +125,9 @@ function hasLeftStrategiesBehind(subject: Subject, world: World): boolean {
 interface Lack {
   readonly kinds: readonly FollowUpKind[];
   readonly scope?: string;
-  /** Closing any follow-up about the cluster's backups ends this one, because Moveout may then never see the strategy. */
+  /**
+   * Closing any follow-up about the cluster's backups ends this one, because Moveout may then never see the strategy.
+   */
   readonly isConfirmation?: true;
 }
 
@@ -235,7 +243,10 @@ export function reportsWhatIsMissing(subject: ShownSubject, world: World): boole
   );
 }
 
-/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP or a confirmed backup, unless a user has closed that. */
+/**
+ * `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP or a confirmed
+ * backup, unless a user has closed that.
+ */
 export function keepsSourceWhileNeeded(
   { canShutDown }: Entry<'verdict'>,
   subject: Subject,

@@ -67,7 +67,10 @@ export function pausesAfterCanaryOrSetback(entry: Entry<'event'>, subject: Subje
   return [...canary, ...findEnd('rolled-back', 'handed-off')].every((index) => index < resumedAt);
 }
 
-/** After downtime, the data may be a restored backup or the clock may be wrong, so nothing starts until an operator resumes. */
+/**
+ * After downtime, the data may be a restored backup or the clock may be wrong, so nothing starts until an operator
+ * resumes.
+ */
 export function pausesAfterDowntime(entry: Entry<'event'>, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world)) return true;
   // A migration with an unanswered move-out had started already, so no downtime until its Resend pauses it.

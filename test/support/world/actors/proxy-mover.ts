@@ -30,7 +30,8 @@ export async function moveProxy(
 
 /** Adds an OBProxy to an OCP, together with those of its hosts that the OCP lacks. */
 function withProxyAndHosts(state: OcpSimulatorState, proxy: SimulatedProxy): OcpSimulatorState {
-  // Two steps at the same moment both find the OBProxy in no OCP. An OCP never lists one twice, so only the first counts.
+  // Two steps at the same moment both find the OBProxy in no OCP. An OCP never lists one twice, so only the first
+  // counts.
   if (state.proxyClusters.some(({ name }) => name === proxy.name)) return state;
 
   const hosts = [...state.hosts];

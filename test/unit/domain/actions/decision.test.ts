@@ -224,7 +224,6 @@ describe('a recovery action', () => {
     expect(decision).toEqual({ kind: 'denied', denial: 'observation-unconfirmed' });
   });
 
-  // A click's `unreachableOcps` are those that the confirmation named, so the operator has agreed to go on without them.
   describe('while the source is unreachable', () => {
     const SOURCE_IS_DOWN = {
       clusters: [PAYMENTS],

@@ -1,6 +1,6 @@
 /**
- * How a new read of the source updates the list of the backup strategies that a cluster had. So far, that list holds only
- * the strategy of the tenant `pay`. An entry without a summary is a strategy that the source has never reported.
+ * How a new read of the source updates the list of the backup strategies that a cluster had. So far, that list holds
+ * only the strategy of the tenant `pay`. An entry without a summary is a strategy that the source has never reported.
  * The strategies that were just read come first in the result.
  */
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,6 @@
 /**
- * Since when a running task has been at a step that takes too long. A step may take 30 minutes, unless OCP reports both a
- * start time and a time limit for it.
+ * Since when a running task has been at a step that takes too long. A step may take 30 minutes, unless OCP reports both
+ * a start time and a time limit for it.
  *
  * In every test, the migration's last event was at minute 10, and it is now minute 40.
  */

@@ -42,8 +42,8 @@ interface SightingCase {
 }
 
 /**
- * Builds the sightings without and with the one that a report is about. Both include a sighting by another OCP and one of
- * another cluster, which the report must not affect.
+ * Builds the sightings without and with the one that a report is about. Both include a sighting by another OCP and one
+ * of another cluster, which the report must not affect.
  */
 function buildSightings({ ocp }: PresenceReport): Record<'unsighted' | 'sighted', Sighting[]> {
   const unsighted = [

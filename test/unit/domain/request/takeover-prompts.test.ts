@@ -1,4 +1,6 @@
-/** The password inputs in the confirmation of a recovery action. A cluster has the accounts root@sys and proxyro@sys. */
+/**
+ * The password inputs in the confirmation of a recovery action. A cluster has the accounts root@sys and proxyro@sys.
+ */
 import { describe, expect, it } from 'vitest';
 import { listRecoveryPasswords } from '../../../../src/domain/request/takeover-prompts.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Off-peak hours, change freezes and time zones. A calendar is in UTC unless a test says otherwise, and a time that ends
- * in Z is in UTC. November 9, 2026 is a Monday.
+ * Off-peak hours, change freezes and time zones. A calendar is in UTC unless a test says otherwise, and a time that
+ * ends in Z is in UTC. November 9, 2026 is a Monday.
  */
 import { describe, expect, it } from 'vitest';
 import {

@@ -1,7 +1,7 @@
 /**
  * When a migration may start. The off-peak hours are 22:00 to 05:00 UTC every night, and December 10 and 11 are frozen,
- * as are December 20 and 21. A migration may start up to two hours late. One that keeps to the off-peak hours needs more
- * than half an hour of them.
+ * as are December 20 and 21. A migration may start up to two hours late. One that keeps to the off-peak hours needs
+ * more than half an hour of them.
  */
 import { describe, expect, it } from 'vitest';
 import type { StartPolicy } from '../../../../src/domain/events/events.ts';

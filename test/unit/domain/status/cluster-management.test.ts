@@ -13,7 +13,9 @@ const UNKNOWN_MANAGER = { kind: 'unknown' };
 const MANAGED_BY_HZ = { kind: 'managed', ocps: ['hz'] };
 const MANAGED_BY_SH = { kind: 'managed', ocps: ['sh'] };
 
-/** Lists the phase and the management of each cluster, in the order of the migrations. A primary precedes its standby. */
+/**
+ * Lists the phase and the management of each cluster, in the order of the migrations. A primary precedes its standby.
+ */
 function listClusterStates({ status }: RequestBuilder) {
   return status.clusters.map(({ phase, management }) => ({ phase, management }));
 }

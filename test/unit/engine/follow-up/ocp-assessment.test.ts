@@ -1,4 +1,6 @@
-/** A long history, in which twelve clusters have left OCP hz, and two OCP sh. A request for `payments` awaits approval. */
+/**
+ * A long history, in which twelve clusters have left OCP hz, and two OCP sh. A request for `payments` awaits approval.
+ */
 import { expect, it } from 'vitest';
 import { assessOcp } from '../../../../src/engine/follow-up/ocp-assessment.ts';
 import { createIdleEngine } from '../../../support/app/idle-engine.ts';

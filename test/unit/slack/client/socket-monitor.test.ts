@@ -1,7 +1,7 @@
 /**
  * Detects another process that uses the same Slack app. The first message on each socket says how many connections
- * Slack counts. When Slack refreshes a connection, this process briefly has two sockets of its own. Only the first message of
- * the newest socket decides whether the app counts as shared.
+ * Slack counts. When Slack refreshes a connection, this process briefly has two sockets of its own. Only the first
+ * message of the newest socket decides whether the app counts as shared.
  */
 import { SocketModeReceiver } from '@slack/bolt';
 import { describe, expect, it } from 'vitest';

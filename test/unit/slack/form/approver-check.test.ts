@@ -119,8 +119,8 @@ describe('the selected approvers', () => {
   });
 });
 
-// `users` and `groups` are the configured approvers. U0OUTSIDE is not in the channel. Without a configured
-// group, the eligible users are preselected even if they are fewer than the two that are needed.
+// U0OUTSIDE is not in the channel. Without a configured group, the eligible users are preselected even if they are
+// fewer than the two that are needed.
 describe('the preselected approvers', () => {
   it.each<{ title: string; users: string[]; groups: string[]; expected: string[] }>([
     {

@@ -1,4 +1,6 @@
-/** The modal in which a user picks clusters, either from scratch or by editing the list that "Select all" has filled. */
+/**
+ * The modal in which a user picks clusters, either from scratch or by editing the list that "Select all" has filled.
+ */
 import { describe, expect, it } from 'vitest';
 import { getClusterKey } from '../../../../src/domain/cluster/cluster.ts';
 import {

@@ -1,4 +1,6 @@
-/** The text above the form's fields. The primary is `orders:1002`, and the name `ocp_meta` suggests a metadata cluster. */
+/**
+ * The text above the form's fields. The primary is `orders:1002`, and the name `ocp_meta` suggests a metadata cluster.
+ */
 import { describe, expect, it } from 'vitest';
 import { formatFormIntro } from '../../../../src/slack/form/intro.ts';
 import { type FormModel, listFormClusters } from '../../../../src/slack/form/model.ts';

@@ -260,7 +260,7 @@ describe('the spec of a form', () => {
       needsFirstBackup: undefined,
     },
   ])('$title', ({ target, needsFirstBackup }) => {
-    // The cluster has a strategy to recreate. `backupSupport` is what OCP sh reported when it was chosen.
+    // The cluster has a strategy to recreate.
     const cluster = buildClusterFacts({}, { backupStrategies: [{ scope: 'app', isKeyMissing: false }] });
     const backupSupport = { hasTenantStrategyApi: true, needsFirstBackups: true };
 

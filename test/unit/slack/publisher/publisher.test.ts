@@ -160,7 +160,8 @@ function testPublisherScripts(cases: readonly PublisherCase[]): void {
 describe('the card', () => {
   testPublisherScripts([
     {
-      // In the third line, the event is Grace's approval. The last line repeats no event, because nothing is left to ask.
+      // In the third line, the event is Grace's approval. The last line repeats no event, because nothing is left to
+      // ask.
       title:
         'is posted again with its thread after it was deleted, and asks again only for an approval that is missing',
       shows: /post/,
@@ -260,9 +261,9 @@ describe('the thread', () => {
   ]);
 });
 
-// Direct messages go to the requester, the administrators who are users (so not to ONCALL), the approvers who were asked,
-// and anyone else who has approved, in this order. Each gets one message with all the replies that are due. These count
-// as delivered once anyone has received them, so the others never get them later.
+// Direct messages go to the requester, the administrators who are users (so not to ONCALL), the approvers who were
+// asked, and anyone else who has approved, in this order. Each gets one message with all the replies that are due.
+// These count as delivered once anyone has received them, so the others never get them later.
 describe('a channel that rejects messages for good', () => {
   testPublisherScripts([
     {

@@ -68,7 +68,9 @@ describe('the progress and the checklist', () => {
 });
 
 describe('the daily reminder of open follow-ups', () => {
-  /** Lists the reminders that a line has added, each as the users whom it mentions. `[]` is one that mentions no one. */
+  /**
+   * Lists the reminders that a line has added, each as the users whom it mentions. `[]` is one that mentions no one.
+   */
   function listMentions({ posts }: MemoryThread): string[] {
     return posts
       .splice(0)

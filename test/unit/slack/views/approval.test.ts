@@ -14,7 +14,9 @@ import { buildForm } from '../../../support/views/forms.ts';
 
 const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
 
-/** Builds clusters with nine hosts and one tenant's backup strategy each. Their names are `prefix` and a number from 0. */
+/**
+ * Builds clusters with nine hosts and one tenant's backup strategy each. Their names are `prefix` and a number from 0.
+ */
 function buildNineHostClusters(count: number, prefix: string) {
   return Array.from({ length: count }, (_, id) => {
     const hosts = Array.from({ length: 9 }, (_, index) => ({

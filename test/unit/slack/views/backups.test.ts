@@ -65,8 +65,8 @@ describe('Retry Backups, which only sends the strategies that are missing,', () 
 
 describe('a request with more details than fit', () => {
   it('shows a reason that its alert omits in the progress message and in the summary', () => {
-    // Five strategies have failed. The storage of the first, /obbackup/pay, and that of the fourth, /obbackup/crm, cannot
-    // be reached.
+    // Five strategies have failed. The storage of the first, /obbackup/pay, and that of the fourth, /obbackup/crm,
+    // cannot be reached.
     const { view } = buildExample('backups-with-many-reasons');
 
     const alerts = view.status.problems.map((problem) => formatAlert(view, problem, '').text).join();

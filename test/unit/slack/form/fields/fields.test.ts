@@ -1,7 +1,7 @@
 /**
  * Parses and validates the request form. By default, it migrates `orders:1002`, with the online hosts 10.0.0.1 to
- * 10.0.0.3, from OCP hz. It offers the targets sh and bj, and bj is chosen. That OCP offers the SSH credentials 1 and 2,
- * and the host types 1 and 2.
+ * 10.0.0.3, from OCP hz. It offers the targets sh and bj, and bj is chosen. That OCP offers the SSH credentials 1 and
+ * 2, and the host types 1 and 2.
  */
 import { describe, expect, it } from 'vitest';
 import {
@@ -249,7 +249,10 @@ describe('the preselected target, if only OCP sh is offered', () => {
 });
 
 describe('the selected hosts', () => {
-  /** Selects 10.0.0.1 in a form without a target. The OBProxy's host 10.0.0.99 is never deletable, and so does not count. */
+  /**
+   * Selects 10.0.0.1 in a form without a target. The OBProxy's host 10.0.0.99 is never deletable, and so does not
+   * count.
+   */
   function selectFirstHostOf(deletableCount: number) {
     const hosts = [...buildHosts(deletableCount), buildExampleHost(99, [{ type: 'OB_PROXY', name: 'odp' }])];
     return submit(
