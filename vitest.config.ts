@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
 const LONG = 'test/**/*.long.test.ts';
@@ -19,8 +20,8 @@ export { SHARED };
 export default defineConfig({
   test: {
     reporters: ['default', './test/tools/reporter.ts'],
-    // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
-    maxWorkers: 3,
+    // Each worker loads all modules again, so more workers than cores pay off only in the long tests, which often wait.
+    maxWorkers: Math.min(availableParallelism(), 3),
     // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
     coverage: { provider: 'v8', include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
     projects: [
