@@ -1,6 +1,6 @@
 /** The request form, the cluster picker, and the notices that replace the form. */
 
-import type { ClusterFacts } from '../../src/domain/preflight/preflight.ts';
+import type { ClusterFacts } from '../../src/domain/preflight/cluster-facts.ts';
 import { renderClusterPicker, renderFilledPicker } from '../../src/slack/form/cluster-picker.ts';
 import { validateFields } from '../../src/slack/form/fields/fields.ts';
 import { renderHostsField } from '../../src/slack/form/fields/hosts.ts';

@@ -2,7 +2,7 @@
 
 import type { MetadataSuspicions } from '../cluster/metadata.ts';
 import type { ListedProxy } from '../cluster/proxy.ts';
-import type { Blocker } from './preflight.ts';
+import type { Blocker } from './finding.ts';
 
 interface ProxyLinkFacts {
   readonly ocp: string;

@@ -13,13 +13,11 @@
 import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
 import type { Cluster } from '../../../src/domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
+import type { ClusterFacts } from '../../../src/domain/preflight/cluster-facts.ts';
 import { createClusterSpec } from '../../../src/domain/preflight/cluster-plan.ts';
-import {
-  type ClusterFacts,
-  type Finding,
-  type MigrationPlan,
-  runPreflight,
-} from '../../../src/domain/preflight/preflight.ts';
+import type { Finding } from '../../../src/domain/preflight/finding.ts';
+import type { MigrationPlan } from '../../../src/domain/preflight/migration-plan.ts';
+import { runPreflight } from '../../../src/domain/preflight/preflight.ts';
 import { buildClusterFacts, buildTask } from './clusters.ts';
 
 /** Fields of the cluster, of what is known about it, and of its plan. */

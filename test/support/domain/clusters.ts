@@ -2,7 +2,7 @@
 import type { Cluster, Host, Service } from '../../../src/domain/cluster/cluster.ts';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { Task } from '../../../src/domain/cluster/task.ts';
-import type { ClusterFacts } from '../../../src/domain/preflight/preflight.ts';
+import type { ClusterFacts } from '../../../src/domain/preflight/cluster-facts.ts';
 import { buildClusterSpec, PAYMENTS } from './requests.ts';
 
 const ORDERS_SERVICE: Service = { type: 'OB_CLUSTER', name: 'orders:1002' };
