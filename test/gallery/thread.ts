@@ -52,6 +52,8 @@ const SHOWN = [
   'pause-after-failure (batch)',
   'pause-downtime (single)',
   'follow-up-unmanaged (pair)',
+  'moved-out-with-preparations (single)',
+  'migrated-with-retained-host (single)',
   'follow-up-managed-twice (single)',
   'follow-up-hand-off (single)',
   'closed-with-backups-off (single)',

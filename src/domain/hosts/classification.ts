@@ -67,7 +67,7 @@ export function omitUnreadableThirdOcps(
 }
 
 /** Lists everything that runs on a host besides the cluster that moves out, in the source or in another OCP. */
-function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts): HostUser[] {
+export function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts): HostUser[] {
   // Another OCP may list the migrating cluster itself, for example as a stale record, which is no other use of the
   // host.
   const toUsers = (ocp: string, services: readonly Service[]) =>

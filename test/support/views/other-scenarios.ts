@@ -5,6 +5,7 @@
 
 import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
+import { buildExampleHost } from '../domain/clusters.ts';
 import { buildClusterSpec, GRACE, PAYMENTS } from '../domain/requests.ts';
 import type { ExampleBuilder } from './example-builder.ts';
 import {
@@ -221,6 +222,50 @@ export const OTHER_SCENARIOS = {
     needsQueue: true,
     steps: (builder) =>
       blockOnOtherTask(builder).nextMigration().stall({ reason: 'unreachable', failure: TARGET_TIMEOUT }),
+  },
+  'moved-out-with-preparations': {
+    spec: {
+      ...NO_TARGET_SPEC,
+      migrations: [
+        [
+          buildClusterSpec({
+            status: 'STOPPED',
+            backups: { strategies: [], recreated: [] },
+            hostsToDelete: [{ ...buildExampleHost(1), name: 'payments-a1', isOffline: true }],
+            retainedHosts: [
+              { ...buildExampleHost(2), name: 'payments-b1' },
+              { ...buildExampleHost(3), name: 'payments-c1', hasOtherUse: true },
+            ],
+            warnings: [
+              { code: 'shared-storage', ocp: 'hz' },
+              { code: 'arbitration-service' },
+              { code: 'standby-tenant', tenant: 'crm' },
+            ],
+          }),
+        ],
+      ],
+    },
+    steps: (builder) =>
+      builder
+        .approve()
+        .start()
+        .startTask('move-out', { status: 'STOPPED' })
+        .completeTask()
+        .record({ type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: [] })
+        .check({ ocps: [] })
+        .end('moved-out'),
+  },
+  'migrated-with-retained-host': {
+    spec: {
+      migrations: [
+        [
+          buildClusterSpec({
+            retainedHosts: [{ ...buildExampleHost(3), name: 'payments-c1', hasOtherUse: true }],
+          }),
+        ],
+      ],
+    },
+    steps: (builder) => builder.approve().migrate(),
   },
   'moved-out-with-undeleted-host': {
     spec: NO_TARGET_SPEC,

@@ -37,8 +37,16 @@ export const START_AT_FIELD: FormField = {
 function renderStart(form: FormModel): KnownBlock[] {
   const { start } = form.values;
 
+  // OCP recommends off-peak hours ("Migrate a cluster"). If they are configured, the warning below does that.
+  const { offPeak } = form.schedulePolicy.calendar;
+  const hint = offPeak === undefined ? 'Off-peak hours are recommended.' : undefined;
+
   // `dispatch_action` makes the form re-render at once, so that the picker appears for a specific time.
-  const select = buildSelect({ id: START_BLOCK_ID, label: 'Start' }, listStartOptions(form), start.kind);
+  const select = buildSelect(
+    { id: START_BLOCK_ID, label: 'Start', hint },
+    listStartOptions(form),
+    start.kind,
+  );
   const blocks: KnownBlock[] = [{ ...select, dispatch_action: true }];
 
   if (start.kind === 'at') {
@@ -47,7 +55,7 @@ function renderStart(form: FormModel): KnownBlock[] {
     blocks.push(buildInput({ id: START_AT_BLOCK_ID, label: 'Date and time' }, picker));
   }
 
-  if (mayMissOffPeak(start, form.schedulePolicy.calendar.offPeak)) {
+  if (mayMissOffPeak(start, offPeak)) {
     blocks.push(buildContextBlock(`${SEVERITY_ICONS.warning} ${OFF_PEAK_WARNING}`));
   }
   return blocks;

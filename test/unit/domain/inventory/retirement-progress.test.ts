@@ -74,10 +74,16 @@ describe("the progress of an OCP's retirement", () => {
     expect(countProgress([migrated, stalledAgain])).toMatchObject({ done: 0, total: 1 });
   });
 
-  it('does not count a cluster as done that was moved out without a target and is still unmanaged', () => {
+  it('counts a cluster as done that was moved out without a target, even before its takeover', () => {
     const movedOut = buildRequest({ target: undefined }).approve().migrate();
 
-    expect(countProgress([movedOut])).toMatchObject({ done: 0, total: 1 });
+    expect(countProgress([movedOut])).toMatchObject({ done: 1, total: 1 });
+  });
+
+  it('does not count a migrated cluster as done that has become unmanaged', () => {
+    const lost = buildRequest().approve().migrate().recheck({ ocps: [] });
+
+    expect(countProgress([lost])).toMatchObject({ done: 0, total: 1 });
   });
 
   it('counts a cluster without a target as done once a user has confirmed its manual takeover', () => {

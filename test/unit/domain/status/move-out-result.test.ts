@@ -14,7 +14,8 @@ describe('a plain move-out', () => {
 
     expect(status).toMatchObject({
       severity: 'none',
-      moveOutResult: { isSuccess: true, mayHaveRecords: false, deletedHosts: [{ name: 'payments-a1' }] },
+      moveOutResult: { isSuccess: true, mayHaveRecords: false },
+      hosts: { deleted: [{ name: 'payments-a1' }] },
     });
     expect(getFollowUpSeverity(status)).toBe('warning');
   });
@@ -34,7 +35,8 @@ describe('a plain move-out', () => {
 
     expect(builder.status).toMatchObject({
       severity: 'warning',
-      moveOutResult: { isSuccess: false, deletedHosts: [], undeletedHosts: [{ name: 'payments-a1' }] },
+      moveOutResult: { isSuccess: false, isAsApproved: false },
+      hosts: { deleted: [], undeleted: [{ name: 'payments-a1' }] },
     });
   });
 
@@ -53,7 +55,11 @@ describe('a plain move-out', () => {
       keepClusterInfo: true,
     }).view;
 
-    expect(status.moveOutResult).toMatchObject({ isSuccess: false, mayHaveRecords: true });
+    expect(status.moveOutResult).toMatchObject({
+      isAsApproved: true,
+      isSuccess: false,
+      mayHaveRecords: true,
+    });
   });
 
   it('may leave a record if the links to OBProxies were unknown', () => {
