@@ -26,23 +26,23 @@ export function startsOnlyWithoutBlocker(write: Entry<'write'>, subject: Subject
     write.call === 'moveOut' && clusters.every((key) => listTasks(write.before, key).length === 0);
   if (!isFirst) return true;
   const checkedAt = now() - getRaceWindowMs(world);
-  const blockers: readonly string[] = BLOCKERS.filter((name) => {
-    if (name === 'host-added') return spec.target !== undefined;
-    return name !== 'proxy-linked' || !spec.possiblyProxiedKeys;
-  });
+  const blockers: readonly string[] = BLOCKERS.filter(
+    (name) => name !== 'proxy-linked' || !spec.possiblyProxiedKeys,
+  );
   const [fault] = world.faults.list('ocp', checkedAt).filter(({ ocp }) => ocp === 'hz');
   if (fault !== undefined && blockers.includes(fault.mode) && fault.from < checkedAt && fault.until > now()) {
     return false;
   }
-  // Another OCP may have a cluster on the hosts. Without a target they are retained, and with one the migration waits.
-  const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => isKnownOcp(ocp, subject, world));
-  if (spec.target === undefined) return !isUseUnknown || !getBody(write).deleteHostIds?.length;
   const areProxiesUnread =
     fault?.endpoints === 'proxies' &&
     fault.rate === undefined &&
     fault.from < checkedAt &&
     fault.until > now() &&
     !spec.possiblyProxiedKeys;
+  if (areProxiesUnread) return false;
+  // Another OCP may have a cluster on the hosts. Without a target they are retained, and with one the migration waits.
+  const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => isKnownOcp(ocp, subject, world));
+  if (spec.target === undefined) return !isUseUnknown || !getBody(write).deleteHostIds?.length;
   // Only a standby's objection, that its primary must come first, is resolved by the migration itself.
   const hasFailedPrecheck = (key: string) => {
     const { outcome } =
@@ -51,7 +51,7 @@ export function startsOnlyWithoutBlocker(write: Entry<'write'>, subject: Subject
         .findLast((other) => other.call === 'takeOverPreCheck' && other.cluster === key) ?? {};
     return outcome === 'rejected' || (outcome === 'objected' && key === clusters.at(-1));
   };
-  return !isUseUnknown && !areProxiesUnread && !clusters.some(hasFailedPrecheck);
+  return !isUseUnknown && !clusters.some(hasFailedPrecheck);
 }
 
 /** Lists the OCPs that have refused every call since `since`. */
