@@ -1,6 +1,13 @@
 import type { ActionKind } from '../events/events.ts';
 import type { Problem } from './problem.ts';
-import { type ClusterStatus, isUnmanaged, listMigrationClusters, type RequestStatus } from './status.ts';
+import { isWaitingForGroup } from './problem-rules.ts';
+import {
+  type ClusterStatus,
+  isUnmanaged,
+  listMigrationClusters,
+  listWaitingClusters,
+  type RequestStatus,
+} from './status.ts';
 
 /** How long an operator should wait for a problem to end by itself. The first reminder is due at the same time. */
 export const WAIT_LIMIT_MINUTES = 15;
@@ -9,13 +16,30 @@ export const WAIT_LIMIT_MINUTES = 15;
 const UNRELATED_TO_STALLS: readonly ActionKind[] = ['retry-blocked', 'pause', 'cancel', 'close-follow-ups'];
 
 /** Lists the available actions that answer a problem. The others concern the request, or another migration. */
-export function listProblemActions({ state, migrationIndex }: Problem, status: RequestStatus): ActionKind[] {
+export function listProblemActions(
+  { code, state, migrationIndex }: Problem,
+  status: RequestStatus,
+): ActionKind[] {
   const kinds = status.actions.map(({ kind }) => kind);
+  if (state === 'blocked' && code === 'request-outdated') {
+    return isOnlyCancelLeft(status) ? kinds.filter((kind) => kind === 'cancel') : [];
+  }
   if (state === 'blocked') return kinds.filter((kind) => kind === 'retry-blocked');
 
   // Moveout is still working on a delayed migration, and the recovery buttons act only on the active one.
   if (state === 'delayed' || migrationIndex !== status.activeMigrationIndex) return [];
   return kinds.filter((kind) => !UNRELATED_TO_STALLS.includes(kind));
+}
+
+/** Whether migrations are blocked, and all of them need a new request, or wait for one that does. */
+export function isRetryFutile({ problems }: RequestStatus): boolean {
+  const blockers = problems.filter((problem) => problem.state === 'blocked' && !isWaitingForGroup(problem));
+  return blockers.length > 0 && blockers.every(({ code }) => code === 'request-outdated');
+}
+
+/** Whether no waiting migration can still start. Cancel ends them all, so it is suggested only then. */
+export function isOnlyCancelLeft(status: RequestStatus): boolean {
+  return isRetryFutile(status) && listWaitingClusters(status).every(({ phase }) => phase === 'blocked');
 }
 
 /**

@@ -22,6 +22,7 @@ const WAITING: ProblemRule = { recommended: [], likely: ['roll-back', 'roll-forw
 
 export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'preflight-failed': NEEDS_FIX,
+  'request-outdated': { recommended: ['roll-back'], likely: ['roll-back'] },
   rejected: NEEDS_FIX,
   'credentials-rejected': NEEDS_FIX,
   'record-exists': { ...NEEDS_FIX, recommended: ['roll-back', 'retry'] },
@@ -51,6 +52,11 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
 /** Whether a problem is an outage that is too recent to mention anyone, or to fail the health check. */
 export function isBriefOutage({ state, code }: Problem): boolean {
   return state === 'delayed' && PROBLEMS[code].fault === 'outage';
+}
+
+/** Whether a migration is blocked only because another one keeps its OBProxies from moving out. */
+export function isWaitingForGroup({ failure }: Problem): boolean {
+  return failure?.cause?.code === 'proxy-group-blocked';
 }
 
 /** Whether a blocked migration starts without a click once its cause is gone. Only a user can enter credentials. */

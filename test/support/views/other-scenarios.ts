@@ -481,6 +481,12 @@ export const OTHER_SCENARIOS = {
       .stall({ reason: 'moved-externally', locations: { [builder.clusterKeys[0] ?? '']: 'none' } })
       .chooseRecovery('retry')
       .stall({ reason: 'blocked', failure: buildOtherTaskFailure(builder.clusterKeys.at(-1)) }),
+  'request-outdated-after-console-move': (builder) =>
+    builder
+      .begin()
+      .stall({ reason: 'moved-externally', locations: { [builder.clusterKeys[0] ?? '']: 'none' } })
+      .chooseRecovery('retry')
+      .stall({ reason: 'blocked', failure: { cause: { code: 'proxy-linked', cluster: 'payments:1001' } } }),
   'strategies-not-recreated': (builder) =>
     builder
       .begin()

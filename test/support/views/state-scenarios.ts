@@ -91,6 +91,13 @@ export const PAUSE_SCENARIOS = {
 /** One scenario per problem code. */
 export const PROBLEM_SCENARIOS = {
   'problem-preflight-failed': blockOnOtherTask,
+  'problem-request-outdated': (builder) =>
+    builder
+      .begin()
+      .stall({
+        reason: 'blocked',
+        failure: { cause: { code: 'hosts-added', cluster: 'payments:1001', hosts: ['payments-d1'] } },
+      }),
   'problem-rejected': (builder) =>
     rejectTakeover(builder, { detail: 'The OceanBase version is not supported.' }),
   'problem-credentials-rejected': (builder) =>

@@ -40,6 +40,12 @@ export function applyBlocker(state: OcpSimulatorState, blocker: BlockerMode): Oc
     .reduce(BLOCK[blocker], state);
 }
 
+export function withAddedHost(state: OcpSimulatorState, key: string): OcpSimulatorState {
+  return state.clusters
+    .filter((cluster) => getClusterKey(cluster) === key)
+    .reduce(BLOCK['host-added'], state);
+}
+
 export function withOperatingClusters(state: OcpSimulatorState): OcpSimulatorState {
   const running = state.clusters.filter(({ status }) => status === 'RUNNING');
   return running.reduce(BLOCK.busy, state);

@@ -2,7 +2,7 @@
 import type { ActionsBlock, Button } from '@slack/types';
 import { partition } from 'es-toolkit';
 import { isRequestAction } from '../../../domain/events/events.ts';
-import { listProblemActions } from '../../../domain/status/advice.ts';
+import { isOnlyCancelLeft, isRetryFutile, listProblemActions } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
 import { PROBLEMS } from '../../../domain/status/problem-rules.ts';
 import { isOverride } from '../../../domain/status/recovery-status.ts';
@@ -122,12 +122,15 @@ function listLikelyActions(status: RequestStatus): readonly CardAction[] {
   if (stall !== undefined) return PROBLEMS[stall.code].likely;
 
   if (phase === 'awaiting-approval') return ['approve', 'reject'];
+  if (isOnlyCancelLeft(status)) return ['task', 'cancel'];
   if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];
   if (phase === 'needs-attention') return ['retry-blocked'];
-  if (phase === 'scheduled') return ['retry-blocked', 'pause', hasTask ? 'task' : 'cancel'];
+
+  const retry: CardAction[] = isRetryFutile(status) ? [] : ['retry-blocked'];
+  if (phase === 'scheduled') return [...retry, 'pause', hasTask ? 'task' : 'cancel'];
 
   const isIdle = activeMigrationIndex === undefined && !hasTask;
-  return ['retry-blocked', isIdle ? 'cancel' : 'task'];
+  return [...retry, isIdle ? 'cancel' : 'task'];
 }
 
 /** Drops as many of the {@link DROPPABLE_ACTIONS} as it takes for the rest to fit in the menu. */
