@@ -27,7 +27,7 @@ const SAMPLED_TITLES: readonly string[] = [
   'recreates the backup strategies after a takeover in the console',
   'does not start while a third OCP may be using the hosts',
   'reminds of an OBProxy that two requests need in different orders',
-  'keeps the host of an OBProxy without a target',
+  'deletes the host of an OBProxy only after it has left, without a target',
   'reminds of an OBProxy that moves out after a cancellation',
   'asks again if the source takes an OBProxy back between two migrations',
   'pauses after the canary',

@@ -829,9 +829,9 @@ export const SITUATIONS = {
     steps: [],
   },
 
-  // Without a target, the OBProxy stays in hz, on one of the cluster's hosts. The move-out must not delete that host
-  // (`deletesNoHostUnderProxy`).
-  'keeps the host of an OBProxy without a target': {
+  // The OBProxy runs on one of the cluster's hosts, so it leaves first without a target too. Only then may that host be
+  // deleted (`deletesNoHostUnderProxy`).
+  'deletes the host of an OBProxy only after it has left, without a target': {
     setup: { requests: [{ migrations: ['payments'], isProxied: true, hostsProxy: true, hasNoTarget: true }] },
     steps: [],
   },
