@@ -39,6 +39,8 @@ const SHOWN = [
   'follow-up-obproxy-move (single)',
   'obproxy-out-stalled (single)',
   'obproxy-out-overnight (single)',
+  'obproxy-before-manual-takeover (single)',
+  'obproxies-unreported (single)',
   'running (batch)',
   'completed (single)',
   'incomplete (batch)',

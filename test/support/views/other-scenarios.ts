@@ -46,6 +46,11 @@ import {
 import { askForMoveOut } from './proxy-steps.ts';
 import { PAUSE_SCENARIOS } from './state-scenarios.ts';
 
+const UNREPORTED_PROXIES_SPEC: Partial<RequestSpec> = {
+  keepClusterInfo: true,
+  migrations: [[buildClusterSpec({ hasUnknownProxyLinks: true })]],
+};
+
 const stallOnEmptySource = (builder: ExampleBuilder) =>
   builder
     .begin()
@@ -143,6 +148,27 @@ export const OTHER_SCENARIOS = {
       completeProxyMoveOut(builder)
         .migrateRest()
         .waitMinutes(12 * 60),
+  },
+  'obproxy-wait-without-target': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    spec: NO_TARGET_SPEC,
+    steps: awaitProxyMoveOut,
+  },
+  'obproxy-before-manual-takeover': {
+    proxies: [{ requestedClusters: [PAYMENTS], sharedHostIds: [2] }],
+    spec: {
+      ...NO_TARGET_SPEC,
+      migrations: [[buildClusterSpec({ retainedHosts: [{ ...buildExampleHost(2), name: 'payments-b1' }] })]],
+    },
+    steps: (builder) => askForMoveOut(builder.approve()).record({ type: 'proxies-left' }).migrateRest(),
+  },
+  'obproxies-unreported': {
+    spec: UNREPORTED_PROXIES_SPEC,
+    steps: (builder) => builder.approve().migrateRest(),
+  },
+  'obproxies-unreported-without-target': {
+    spec: { ...UNREPORTED_PROXIES_SPEC, ...NO_TARGET_SPEC },
+    steps: (builder) => builder.approve().migrateRest(),
   },
   'obproxy-out-without-target': {
     proxies: [IN_PROXY_FIRST_ORDER],

@@ -2,6 +2,7 @@
 
 import type { KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import type { RequestSpec } from '../../../domain/events/events.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../../domain/inventory/selection.ts';
 import { findProxyGroup, listProxiesMovingFirst } from '../../../domain/preflight/proxy-plan.ts';
 import {
@@ -30,9 +31,11 @@ export const OBPROXY_FIELD: FormField = {
   id: 'proxies',
   isVisible: (form) => listFormProxies(form).length > 0,
   render: (form) => {
-    const lines = formatProxyPlan(toRequestPreview(form).spec).split('\n');
+    const { spec } = toRequestPreview(form);
+    const lines = formatProxyPlan(spec).split('\n');
     return [
       ...buildSections(lines, { maxBlocks: 4 }),
+      ...renderManualTakeoverWarning(spec),
       ...renderClusterOffer(form),
       ...renderPasswordLimit(form),
     ];
@@ -73,6 +76,15 @@ function listOtherClusters(form: FormModel, maxCount = MAX_CLUSTERS_PER_REQUEST)
   return addable;
 }
 
+/** Warns that without a target, an OBProxy that moves first stays in no OCP for as long as its users take. */
+function renderManualTakeoverWarning({ target, proxies }: RequestSpec): KnownBlock[] {
+  if (target !== undefined || listProxiesMovingFirst(proxies).length === 0) return [];
+
+  const text =
+    '*Have the new OCP ready first.* An OBProxy that has moved out must not restart until someone has taken over its clusters there, and then the OBProxy itself.';
+  return [buildWarning('proxy-manual-takeover', text)];
+}
+
 function renderClusterOffer(form: FormModel): KnownBlock[] {
   const keys = listAddableClusters(form);
   if (keys.length === 0) return [];
@@ -99,7 +111,7 @@ function renderScheduleWarnings(form: FormModel): KnownBlock[] {
 
   // Unless Moveout asks for the move-out right after the approval, the users may have left by then.
   if (form.values.start.kind !== 'on-approval' || isMoveOutRequestedLater(preview)) {
-    const text = `Someone must be present to move ${proxies} out in the console. Moveout asks for that when the clusters are due, which can be long after the approval.`;
+    const text = `If OCP ${form.source.name} still has ${proxies}, someone must be present to move ${selectPlural(names.length, 'it', 'them')} out in the console. Moveout asks for that when the clusters are due, which can be long after the approval.`;
     blocks.push(buildWarning('proxy-presence', text));
   }
 

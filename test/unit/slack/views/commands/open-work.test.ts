@@ -23,13 +23,13 @@ describe('what needs attention', () => {
     expect(attention.map(({ request }) => request?.cardLink)).toEqual(states);
   });
 
-  it('gives no orders about an OBProxy, and neither does a list of requests', () => {
+  it('gives no orders about an OBProxy without pointing to the steps, and neither does a list of requests', () => {
     const examples = listExamples(['single']).filter(({ view }) => view.status.proxies.length > 0);
     expect(examples).not.toEqual([]);
 
     for (const { title, view } of examples) {
       expect(JSON.stringify([collectOpenWork([view]), formatListEntry(view)]), title).not.toMatch(
-        /(Move|Take over|Leave|Look up|restart) OBProx/,
+        /(Move|Take over|Leave|Look up|restart) OBProx|[Ff]inish moving (?![^"·]* with the steps)/,
       );
     }
   });
