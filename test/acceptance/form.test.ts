@@ -3,9 +3,10 @@
  * without a submit button is a notice that the cluster cannot be requested.
  */
 
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
 import {
+  type AppHarness,
   fillRequestForm,
   openForm,
   openMoveOutForm,
@@ -16,12 +17,14 @@ import {
   waitForForm,
 } from '../support/app/app-harness.ts';
 import { alterResponse, buildRejectionFault } from '../support/app/fault-injector.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
-const { ada, grace, faults } = app;
+const { ada, faults } = app;
 
 /** Counts the messages in the channel that name a cluster. Without any, no request for it exists. */
 const countCards = async (cluster: string) =>
@@ -144,6 +147,31 @@ it('Only a STOPPED, RUNNING or UNAVAILABLE cluster can be migrated', async () =>
   await stoppedForm.close();
 });
 
+/** Continues from the notice that blocks the primary of orders, and moves it out together with its standby. */
+async function expectStandbyToMoveFirst(
+  { ada, grace, faults, listClusters }: AppHarness,
+  form: ModalDriver,
+): Promise<void> {
+  const orders = (await listClusters()).filter(({ name }) => name === 'orders');
+  await form.waitFor(() => form.hasButton(BUTTONS.withStandbys));
+  expect(form.view.submit).toBeUndefined();
+  await form.click(BUTTONS.withStandbys);
+  await fillRequestForm(await selectNoTarget(await form.waitForField(FIELDS.phrase)));
+  await form.submit();
+  const card = await waitForCardAction(ada, 'approve', 'orders');
+  await clickCardAction(grace, card, 'approve');
+  await waitForCardAction(ada, 'close-follow-ups', card);
+
+  // The standby moves out first. OBProxies link only to the primary, so OCP keeps the connection info of the
+  // primary only.
+  const moveOutArgs = faults.calls.filter(({ name }) => name === 'hz.moveOut').map(({ args }) => args);
+  const [primary, standby] = orders.toSorted((a, b) => a.type.localeCompare(b.type));
+  expect(moveOutArgs).toMatchObject([
+    [standby?.id, { keepClusterInfo: false }],
+    [primary?.id, { keepClusterInfo: true }],
+  ]);
+}
+
 it('A standby moves out before its primary, even if another OCP manages the standby', async () => {
   // The primary is orders:1002, and its standby is orders:1003.
   const orders = (await app.listClusters()).filter(({ name }) => name === 'orders');
@@ -169,23 +197,28 @@ it('A standby moves out before its primary, even if another OCP manages the stan
   // With the standby back in OCP hz, the primary alone is still blocked, but both can be requested together.
   faults.clear();
   await form.click(BUTTONS.checkAgain);
-  await form.waitFor(() => form.hasButton(BUTTONS.withStandbys));
-  expect(form.view.submit).toBeUndefined();
-  await form.click(BUTTONS.withStandbys);
-  await fillRequestForm(await selectNoTarget(await form.waitForField(FIELDS.phrase)));
-  await form.submit();
-  const card = await waitForCardAction(ada, 'approve', 'orders');
-  await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'close-follow-ups', card);
+  await expectStandbyToMoveFirst(app, form);
 
-  // The standby moves out first. OBProxies link only to the primary, so OCP keeps the connection info of the
-  // primary only.
-  const moveOutArgs = faults.calls.filter(({ name }) => name === 'hz.moveOut').map(({ args }) => args);
-  const [primary, standby] = orders.toSorted((a, b) => a.type.localeCompare(b.type));
-  expect(moveOutArgs).toMatchObject([
-    [standby?.id, { keepClusterInfo: false }],
-    [primary?.id, { keepClusterInfo: true }],
-  ]);
+  // The same holds with a single OCP.
+  const single = await startAppHarness({ hasSingleOcp: true });
+  onTestFinished(single.stop);
+  await expectStandbyToMoveFirst(single, await openForm(single.ada, 'orders:1002'));
+
+  // A standby that the source reports, but that no configured OCP has, causes only a warning.
+  const standbyClusters = [{ name: 'payments', obClusterId: 2001 }];
+  await single.getSourceOcp().updateState((state) => ({
+    ...state,
+    clusters: state.clusters.map((cluster) =>
+      cluster.name === 'payments' ? { ...cluster, standbyClusters } : cluster,
+    ),
+  }));
+  const warnedForm = await openForm(single.ada, 'payments');
+  expect(warnedForm.text()).toContain('payments:2001');
+  await fillRequestForm(warnedForm);
+  await warnedForm.submit();
+  expect(getMessageText(await waitForCardAction(single.ada, 'approve', 'payments'))).toContain(
+    'payments:2001',
+  );
 });
 
 it("If OCP does not allow Moveout's user to move out or take over clusters, users learn that before anyone approves", async () => {

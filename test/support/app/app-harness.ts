@@ -55,6 +55,8 @@ const FAST_TIMEOUTS = {
 export interface AppHarnessOptions {
   /** Extra environment variables, such as `MOVEOUT_APPROVALS`. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Leaves OCP sh out, so that the bot knows only OCP hz. */
+  readonly hasSingleOcp?: true;
   /** Wraps each simulated OCP client to change its behavior for the whole test. */
   readonly wrapOcp?: (ocp: OcpClient) => OcpClient;
   /** Lets node-cron schedule the hourly check. By default, the test triggers it. */
@@ -75,6 +77,7 @@ export type AppHarness = Awaited<ReturnType<typeof startAppHarness>>;
 /** Starts the bot and the simulators. The caller must call `stop`. */
 export async function startAppHarness({
   env = {},
+  hasSingleOcp,
   wrapOcp = (ocp) => ocp,
   useRealCron,
   timeouts,
@@ -145,7 +148,7 @@ export async function startAppHarness({
         hz.start();
         sh.start();
         return {
-          ocps: [hz, sh]
+          ocps: (hasSingleOcp ? [hz] : [hz, sh])
             .map(memoizeOcpReads)
             .map(wrapOcp)
             .map((client) => faults.wrap(client.name, client)),
