@@ -48,7 +48,7 @@ interface Process {
 export function createBot(world: Surroundings) {
   const { setup, journal, faults, network, slack, storage } = world;
   const settings = {
-    removedOcps: new Set<OcpName>(),
+    removedOcps: new Set<OcpName>(setup.hasSingleOcp ? ['sh'] : []),
     clockOffsetMs: 0,
     /** A night of waiting is simulated with fewer ticks. */
     tickMs: SECOND,
