@@ -25,7 +25,7 @@ const runSubcommand = (text: string) =>
 
 describe('/moveout', () => {
   it('puts a successful move-out after the request that awaits approval in `status`', async () => {
-    expect(await runSubcommand('status')).toMatch(/payments:1001.*✅ loyalty:1007/s);
+    expect(await runSubcommand('status')).toMatch(/payments:1001.*☐ Take over loyalty:1007/s);
   });
 
   it('puts the unmanaged cluster first in `list`, and one that is not running before the running ones', async () => {

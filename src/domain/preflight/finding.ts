@@ -17,8 +17,11 @@ export interface Blocker {
 export type Finding = Blocker | { readonly level: 'warning'; readonly warning: ClusterWarning };
 
 /** Returns the fields by which a cause names its cluster. */
-export const identify = (cluster: Cluster) => ({ ocp: cluster.ocp, cluster: getClusterKey(cluster) });
-export const sortNames = (names: readonly string[]) => names.toSorted(naturalCollator.compare);
+export const identify = (cluster: Cluster): { ocp: string; cluster: string } => ({
+  ocp: cluster.ocp,
+  cluster: getClusterKey(cluster),
+});
+export const sortNames = (names: readonly string[]): string[] => names.toSorted(naturalCollator.compare);
 
 export const createBlocker = (cause: FailureCause): Blocker => ({ level: 'blocker', failure: { cause } });
 /** Creates a blocker for a fact that an OCP has not reported, and that a later read may settle. */

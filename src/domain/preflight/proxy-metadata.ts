@@ -17,6 +17,7 @@ export function findMetadataBlocker(
   { ocp, proxies, suspicions }: ProxyLinkFacts,
 ): Blocker | undefined {
   const entry = proxies?.find(({ name }) => name === proxy);
+  if (entry?.hasLeft) return undefined;
   if (entry === undefined || entry.areLinksUnknown) {
     const cause = { code: 'proxy-links-unreported', ocp, proxy } as const;
     return { level: 'blocker', failure: { cause, ocp }, isUnread: true };

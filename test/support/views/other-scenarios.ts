@@ -158,7 +158,13 @@ export const OTHER_SCENARIOS = {
     proxies: [{ requestedClusters: [PAYMENTS], sharedHostIds: [2] }],
     spec: {
       ...NO_TARGET_SPEC,
-      migrations: [[buildClusterSpec({ retainedHosts: [{ ...buildExampleHost(2), name: 'payments-b1' }] })]],
+      migrations: [
+        [
+          buildClusterSpec({
+            retainedHosts: [{ ...buildExampleHost(2), name: 'payments-b1', deleteManually: true }],
+          }),
+        ],
+      ],
     },
     steps: (builder) => askForMoveOut(builder.approve()).record({ type: 'proxies-left' }).migrateRest(),
   },
@@ -260,7 +266,7 @@ export const OTHER_SCENARIOS = {
             hostsToDelete: [{ ...buildExampleHost(1), name: 'payments-a1', isOffline: true }],
             retainedHosts: [
               { ...buildExampleHost(2), name: 'payments-b1' },
-              { ...buildExampleHost(3), name: 'payments-c1', hasOtherUse: true },
+              { ...buildExampleHost(3), name: 'payments-c1' },
             ],
             warnings: [
               { code: 'shared-storage', ocp: 'hz' },
@@ -286,7 +292,7 @@ export const OTHER_SCENARIOS = {
       migrations: [
         [
           buildClusterSpec({
-            retainedHosts: [{ ...buildExampleHost(3), name: 'payments-c1', hasOtherUse: true }],
+            retainedHosts: [{ ...buildExampleHost(3), name: 'payments-c1' }],
           }),
         ],
       ],

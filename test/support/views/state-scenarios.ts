@@ -92,12 +92,10 @@ export const PAUSE_SCENARIOS = {
 export const PROBLEM_SCENARIOS = {
   'problem-preflight-failed': blockOnOtherTask,
   'problem-request-outdated': (builder) =>
-    builder
-      .begin()
-      .stall({
-        reason: 'blocked',
-        failure: { cause: { code: 'hosts-added', cluster: 'payments:1001', hosts: ['payments-d1'] } },
-      }),
+    builder.begin().stall({
+      reason: 'blocked',
+      failure: { cause: { code: 'hosts-added', cluster: 'payments:1001', hosts: ['payments-d1'] } },
+    }),
   'problem-rejected': (builder) =>
     rejectTakeover(builder, { detail: 'The OceanBase version is not supported.' }),
   'problem-credentials-rejected': (builder) =>

@@ -12,7 +12,7 @@ import {
 import { buildButton, buildContextBlock, buildSection, buildSections } from '../../text/blocks.ts';
 import { formatProxyPlan } from '../../text/facts.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
-import { formatCount, formatNames, selectPlural } from '../../text/lists.ts';
+import { formatCount, formatNames, formatProxies } from '../../text/lists.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import {
   type FormField,
@@ -105,20 +105,21 @@ function renderPasswordLimit(form: FormModel): KnownBlock[] {
 /** Warns if the schedule is awkward for an OBProxy that moves first, which a user must move out in the console. */
 function renderScheduleWarnings(form: FormModel): KnownBlock[] {
   const preview = toRequestPreview(form);
-  const names = listProxiesMovingFirst(preview.spec.proxies).map(({ name }) => name);
-  const proxies = `${selectPlural(names.length, 'OBProxy', 'OBProxies')} ${formatNames(names)}`;
+  const movingFirst = listProxiesMovingFirst(preview.spec.proxies);
   const blocks: KnownBlock[] = [];
 
   // Unless Moveout asks for the move-out right after the approval, the users may have left by then.
-  if (form.values.start.kind !== 'on-approval' || isMoveOutRequestedLater(preview)) {
-    const text = `If OCP ${form.source.name} still has ${proxies}, someone must be present to move ${selectPlural(names.length, 'it', 'them')} out in the console. Moveout asks for that when the clusters are due, which can be long after the approval.`;
+  const inSource = movingFirst.filter(({ hasLeft }) => !hasLeft);
+  const isAskedLater = form.values.start.kind !== 'on-approval' || isMoveOutRequestedLater(preview);
+  if (inSource.length > 0 && isAskedLater) {
+    const text = `Someone must be present to move ${formatProxies(inSource)} out in the console. Moveout asks for that when the clusters are due, which can be long after the approval.`;
     blocks.push(buildWarning('proxy-presence', text));
   }
 
   // The OBProxy is taken over only after its clusters, so it stays in no OCP between their nights.
   const nightCount = preview.status.estimate?.nights.length ?? 0;
   if (nightCount > 1) {
-    const text = `This request may take ${nightCount} nights, so ${proxies} may be in no OCP during the day. An OBProxy must not restart until it is taken over.`;
+    const text = `This request may take ${nightCount} nights, so ${formatProxies(movingFirst)} may be in no OCP during the day. An OBProxy must not restart until it is taken over.`;
     blocks.push(buildWarning('proxy-nights', text));
   }
   return blocks;

@@ -9,6 +9,7 @@ describe('the check of an OBProxy for a metadata cluster', () => {
       { name: 'shop', serves: ['shop:1'] },
       { name: 'crm', serves: ['shop:1', 'crm:1'] },
       { name: 'all', serves: ['shop:1', 'crm:1', 'meta:1'] },
+      { name: 'gone', serves: ['meta:1'], hasLeft: true },
       { name: 'silent', serves: [], areLinksUnknown: true },
     ],
     suspicions: { 'shop:1': 'none', 'crm:1': 'unknown', 'meta:1': 'suspected' },
@@ -16,6 +17,10 @@ describe('the check of an OBProxy for a metadata cluster', () => {
 
   it('passes if none of its own clusters is suspected', () => {
     expect(findMetadataBlocker('shop', facts)).toBeUndefined();
+  });
+
+  it('passes if it has already moved out', () => {
+    expect(findMetadataBlocker('gone', facts)).toBeUndefined();
   });
 
   it('blocks on a suspected cluster, without waiting for an unknown one', () => {
