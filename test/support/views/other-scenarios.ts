@@ -265,7 +265,7 @@ export const OTHER_SCENARIOS = {
             backups: { strategies: [], recreated: [] },
             hostsToDelete: [{ ...buildExampleHost(1), name: 'payments-a1', isOffline: true }],
             retainedHosts: [
-              { ...buildExampleHost(2), name: 'payments-b1' },
+              { ...buildExampleHost(2), name: 'payments-b1', deleteManually: true },
               { ...buildExampleHost(3), name: 'payments-c1' },
             ],
             warnings: [
