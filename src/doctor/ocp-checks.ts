@@ -27,11 +27,16 @@ interface OcpCheckOptions {
 /** A backstop for a whole check. Each of its reads has the same limit as in a migration. */
 const READ_CHECK_TIMEOUT_MS = 5 * 60_000;
 
-const UNTRIED_CHECKS = [
-  createSkippedCheck(
-    'Other clusters',
-    "Only one cluster per OceanBase version is read, and none in an empty OCP. If a cluster count is too low, give Moveout's OCP user permission to view the hidden clusters.",
-  ),
+const OTHER_CLUSTERS_CHECK = createSkippedCheck(
+  'Other clusters',
+  "Only one cluster per OceanBase version is read, and none in an empty OCP. If a cluster count is too low, give Moveout's OCP user permission to view the hidden clusters.",
+);
+/** The roles are assumed from OCP's page "OCP default roles". */
+const UNTRIED_MOVE_OUT_CHECK = createSkippedCheck(
+  'Other OCP operations',
+  'Not tried: move-out, host deletion, credential export, task recovery, console links, and reading task details and arbitration services. The roles CLUSTER_MANAGER, HOST_MANAGER and OBPROXY_VIEWER, with the right to read backup strategies, should be enough.',
+);
+const UNTRIED_MIGRATION_CHECKS = [
   createSkippedCheck(
     'Access from OCP to the hosts',
     'Not tried: SSH with sudo, the ICMP clock check, and whether the hosts can reach ocp.site.url. Test these before the first migration.',
@@ -75,7 +80,8 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
   }
 
   if (isPractice && options.isLeader) checks.push(REAL_OCPS_CHECK);
-  return [...checks, ...UNTRIED_CHECKS];
+  const untriedChecks = hasSeveralOcps ? UNTRIED_MIGRATION_CHECKS : [UNTRIED_MOVE_OUT_CHECK];
+  return [...checks, OTHER_CLUSTERS_CHECK, ...untriedChecks];
 }
 
 /** Creates a check that reads one OCP. If a read times out, its failure names the setting to check. */
@@ -122,7 +128,7 @@ async function listManagedClusters(client: OcpClient): Promise<readonly ClusterS
 async function checkReads(client: OcpClient, hasSeveralOcps: boolean): Promise<CheckOutcome> {
   // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
   const clusters = await listManagedClusters(client);
-  const problems = await findReadProblems(client);
+  const problems = await findReadProblems(client, { canBeTarget: hasSeveralOcps });
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
 
   const version = await client.fetchVersion();
@@ -232,7 +238,10 @@ async function checkTakeoverPermission(client: OcpClient): Promise<CheckOutcome>
  *
  * @returns A message for each distinct problem.
  */
-export async function findReadProblems(client: OcpClient): Promise<readonly string[]> {
+export async function findReadProblems(
+  client: OcpClient,
+  { canBeTarget } = { canBeTarget: true },
+): Promise<readonly string[]> {
   const problems = new Set<string>();
 
   // A failed read becomes a problem and resolves to undefined, so that the other reads are still tried.
@@ -245,7 +254,8 @@ export async function findReadProblems(client: OcpClient): Promise<readonly stri
 
   const clusters = (await tryRead(listManagedClusters(client))) ?? [];
   const [hostOptions] = await Promise.all([
-    tryRead(client.fetchHostOptions()),
+    // Only a takeover needs SSH credentials and host types.
+    canBeTarget ? tryRead(client.fetchHostOptions()) : undefined,
     tryRead(client.fetchResources()),
   ]);
   if (hostOptions !== undefined && hostOptions.credentials === undefined) {

@@ -79,10 +79,12 @@ describe("the check of an OCP's reads", () => {
     });
   });
 
-  it('fails if the OCP does not reveal its SSH credentials at all', async () => {
-    expect(
-      await checkOcp({ fetchHostOptions: async () => ({ credentials: undefined, types: [] }) }),
-    ).toMatchObject({
+  it('fails if the OCP does not reveal its SSH credentials at all, unless it is the only OCP', async () => {
+    const calls = { fetchHostOptions: async () => ({ credentials: undefined, types: [] }) };
+    const ocps = [createHealthyOcp('hz', calls), createHealthyOcp('sh')];
+
+    expect(await checkOcp(calls)).toMatchObject({ kind: 'passed' });
+    expect(await runDoctorCheck('OCP hz', { ocps })).toMatchObject({
       kind: 'failed',
       message: expect.stringContaining('SSH credentials'),
     });
@@ -117,6 +119,15 @@ describe("the check of an OCP's reads", () => {
     await runDoctorCheck('OCP hz', { ocps: [createHealthyOcp('sh'), hz] });
 
     expect(rejectLogin).toHaveBeenCalledOnce();
+  });
+});
+
+describe('the checks of a single OCP', () => {
+  it('ask for nothing that only a takeover needs', async () => {
+    const options = { ocps: [createHealthyOcp('hz')] };
+
+    expect(await runDoctorCheck('Access from OCP to the hosts', options)).toBeUndefined();
+    expect((await runDoctorCheck('Other OCP operations', options))?.message).not.toContain('takeover');
   });
 });
 
