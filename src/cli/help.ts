@@ -39,7 +39,7 @@ Environment variables:
   OCP_USERNAME         the username to accept (default: admin)
   OCP_PASSWORD         the password to accept (default: a new one at each start)
   OCP_DATA_DIR         a directory that keeps the state across restarts
-  MOVEOUT_INVENTORY    a JSON file with your own clusters (see docs/tutorial.md)
+  MOVEOUT_INVENTORY    a YAML or JSON file with your own clusters (see docs/tutorial.md)
   MOVEOUT_OCP_PACE_MS  how long each subtask takes (default: 1000)
 
 Exit codes:

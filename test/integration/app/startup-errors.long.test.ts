@@ -88,10 +88,10 @@ describe('a failed startup', () => {
     expect(message).toMatch(/EADDRINUSE.*set MOVEOUT_METRICS_PORT/);
   });
 
-  it('names MOVEOUT_INVENTORY if that file is missing', async () => {
+  it('names the inventory if that file is missing', async () => {
     const { message } = await captureStartupError({ MOVEOUT_INVENTORY: '/nowhere' });
 
-    expect(message).toMatch(/MOVEOUT_INVENTORY.*ENOENT/);
+    expect(message).toMatch(/The inventory \/nowhere.*ENOENT/);
   });
 });
 

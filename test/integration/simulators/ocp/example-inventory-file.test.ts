@@ -1,5 +1,5 @@
 /**
- * Checks that the inventory in docs/examples works as docs/tutorial.md describes it. OCP hz has the clusters `accounts`
+ * Checks that the example inventories work. In that of 0.6.0, OCP hz has the clusters `accounts`
  * and `reporting`, with three hosts each. The tenant `profiles` of `accounts` has a backup strategy, and the host
  * `reporting-3` also runs OMS.
  */
@@ -10,7 +10,7 @@ import { fillForm } from '../../../support/world/actors/slack-user.ts';
 
 /** Migrates one cluster from hz to sh with this password, and returns the story after its end. */
 async function migrateWithPassword(cluster: string, password: string) {
-  const inventory = await loadInventory('docs/examples/inventory.json');
+  const inventory = await loadInventory('test/fixtures/inventory-0.6.0.json');
   return runStory({ inventory }, async (story) => {
     const form = await fillForm(story.world, { migrations: [] }, [[cluster]]);
     const passwords = { [cluster]: password };
@@ -22,7 +22,27 @@ async function migrateWithPassword(cluster: string, password: string) {
   });
 }
 
-describe('the example inventory', () => {
+describe('the short example inventory', () => {
+  it.each([
+    { keys: ['accounts:2001'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 11 },
+    { keys: ['accounts:2001'], hasNoTarget: true, outcome: 'moved-out', hostsLeft: 11 },
+    { keys: ['orders_dr:2003', 'orders:2002'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 8 },
+    { keys: ['reporting:2004'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 13 },
+  ] as const)('ends with $keys $outcome', async ({ keys, hasNoTarget, outcome, hostsLeft }) => {
+    const inventory = await loadInventory('docs/examples/inventory.yaml');
+
+    await runStory({ inventory, hasSingleOcp: hasNoTarget }, async (story) => {
+      const form = await fillForm(story.world, { migrations: [], hasNoTarget }, [keys]);
+      await story.getEngine().submitRequest(form);
+      await story.click('approve');
+
+      await waitAndExpect(story, [outcome]);
+      expect(story.hz.state().hosts).toHaveLength(hostsLeft);
+    });
+  });
+});
+
+describe('the example inventory of 0.6.0', () => {
   it('migrates `accounts` with its backup strategy, and deletes its hosts from the source', async () => {
     const { hz, sh } = await migrateWithPassword('accounts:2001', 'example-accounts');
 

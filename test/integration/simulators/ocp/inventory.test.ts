@@ -3,7 +3,6 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { assert, describe, expect, it, onTestFinished } from 'vitest';
 import { createInProcessTransport } from '../../../../src/simulators/ocp/simulator.ts';
-import { loadInventory } from '../../../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../../../support/ocp/large-inventory.ts';
 import { openInProcessOcps } from '../../../support/ocp/ocp-harness.ts';
 import { createTempDir } from '../../../support/system/temp-directory.ts';
@@ -13,45 +12,6 @@ async function writeInventoryFile(content: string): Promise<string> {
   await writeFile(file, content);
   return file;
 }
-
-describe('the error for an unusable file', () => {
-  /** The file may contain passwords, so an error must not quote any value. */
-  const VALUE = 471_147_114_711;
-
-  it.each([
-    {
-      // The problem with a field is reported in a line that ends with the field's name.
-      flaw: 'a password that is a number',
-      content: `{"clusters":[],"hosts":[],"credentials":[{"password":${VALUE}}]}`,
-      problem: /password$/m,
-    },
-    {
-      flaw: 'a cluster without its OceanBase ID',
-      content: `{"clusters":[{"id":${VALUE},"name":"shop"}]}`,
-      problem: /obClusterId$/m,
-    },
-    // A version needs dots, as in 4.3.5.
-    { flaw: 'an incomplete version', content: `{"clusters":[],"version":"${VALUE}"}`, problem: /version$/m },
-    { flaw: 'truncated JSON', content: `{"credentials":[{"password":"${VALUE}"`, problem: /not valid JSON/ },
-  ])('names the file and the problem, but no value, for $flaw', async ({ content, problem }) => {
-    const file = await writeInventoryFile(content);
-
-    const message = await loadInventory(file).catch(String);
-
-    expect(message).toMatch(problem);
-    expect(message).toContain(`${file} in MOVEOUT_INVENTORY`);
-    expect(message).not.toContain('47114711');
-  });
-
-  it('names a file that is missing', async () => {
-    const file = join(await createTempDir(), 'inventory.json');
-
-    const message = await loadInventory(file).catch(String);
-
-    expect(message).toContain('ENOENT');
-    expect(message).toContain(`${file} in MOVEOUT_INVENTORY`);
-  });
-});
 
 describe("the file's version", () => {
   const inventory = buildInventory(['shop']);

@@ -1,0 +1,110 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { createExampleInventory } from '../../../../src/simulators/ocp/state/example-inventory.ts';
+import { loadInventory } from '../../../../src/simulators/ocp/state/inventory.ts';
+import { buildProxyFirstInventory, buildRehearsalInventory } from '../../../support/ocp/large-inventory.ts';
+import { createTempDir } from '../../../support/system/temp-directory.ts';
+
+async function load(content: string | Buffer) {
+  const file = join(await createTempDir(), 'mine.yaml');
+  await writeFile(file, content);
+  return loadInventory(file);
+}
+
+const SHOP = 'clusters:\n- name: shop\n  servers: [10.0.0.1]\n';
+const PAIR = `${SHOP}- name: other\n  servers: [10.0.0.1, 10.0.0.2]\n`;
+const HOST = `${SHOP}hosts:\n- innerIpAddress: 10.0.0.1\n`;
+
+const MISTAKES: [flaw: string, content: string | Buffer, expected: string][] = [
+  ['an empty file', '# Nothing', 'is empty'],
+  ['UTF-16', Buffer.from(SHOP, 'utf16le'), 'Save it as UTF-8'],
+  ['truncated JSON', '{"credentials":[{"password":"secret"', 'at line 1'],
+  ['two documents', `${SHOP}---\n${SHOP}`, 'line 4. A second document'],
+  ['a repeated field', `${SHOP}  name: secret`, 'line 4. A field appears twice'],
+  ['a YAML warning', `${SHOP}  status: !secret RUNNING`, 'line 4. Put quotes'],
+  ['an unknown alias', `${SHOP}  status: *secret`, 'alias'],
+  ['plain text', 'secret', 'Top level: Write fields'],
+  ['a misspelled section', `${SHOP}host: []`, 'Did you mean hosts?'],
+  [
+    'a misspelled field',
+    `${SHOP}  standbyof: secret`,
+    'clusters[0]: Unknown field standbyof. Did you mean standbyOf?',
+  ],
+  ['a value that became a field', 'clusters: [{ password: a,secret }]', 'Unknown field.'],
+  ['a forgotten value', `${SHOP}  standbyOf:`, 'standbyOf: The value is missing'],
+  ['a misspelled status', `${SHOP}  status: stoped`, 'Did you mean STOPPED?'],
+  ['an unknown type', `${SHOP}  type: secret`, 'type: Write one of PRIMARY, STANDBY'],
+  ['an invalid version', `${SHOP}version: secret`, 'version: Write a version'],
+  ['a numeric password', `${SHOP}credentials: [{ password: 47114711 }]`, 'password: Write text'],
+  ['an invalid address', SHOP.replace('10.0.0.1', 'secret'), 'servers[0].ip: Write an IP'],
+  ['an invalid port', `${HOST}  sshPort: 47114711`, 'sshPort: Write at most 65535'],
+  ['no servers', 'clusters: [{ name: shop }]', 'clusters[0]: Add its addresses'],
+  ['servers and zones', `${SHOP}  zones: [{ name: a, servers: [10.0.0.2] }]`, 'both servers and zones'],
+  ['a repeated ID', PAIR.replaceAll('- name', '- id: 1\n  name'), 'repeats clusters[0].id'],
+  ['a repeated name', PAIR.replace('other', 'shop'), 'repeats clusters[0].name'],
+  ['a repeated server', PAIR.replace('0.2', '0.1'), 'repeats clusters[1].servers[0]'],
+  ['a repeated host', `${HOST}- innerIpAddress: 10.0.0.1`, 'repeats hosts[0].innerIpAddress'],
+  ['a misspelled primary', `${PAIR}  standbyOf: shopp`, 'Did you mean shop?'],
+  ['its own standby', `${SHOP}  standbyOf: shop`, 'standbyOf: No cluster matches'],
+  ['a primary as a standby', `${PAIR}  standbyOf: shop\n  type: PRIMARY`, 'Remove type or standbyOf'],
+  ['a misspelled OBProxy', `${HOST}  services: [{ type: OBProxy, name: a }]`, 'Did you mean OB_PROXY?'],
+  [
+    'a backup of no cluster',
+    `${SHOP}backups: [{ clusterName: secret, obClusterId: 1 }]`,
+    'backups[0]: No cluster',
+  ],
+];
+
+describe('an inventory file', () => {
+  it.each(MISTAKES)('is rejected without quoting a value, for %s', async (_flaw, content, expected) => {
+    const message = await load(content).catch(String);
+
+    expect(message).toMatch(/The inventory .*mine\.yaml/);
+    expect(message).toContain(expected);
+    expect(message).not.toMatch(/secret|47114711/);
+  });
+
+  it('is rejected if it is missing or a directory', async () => {
+    const directory = await createTempDir();
+
+    await expect(loadInventory(join(directory, 'missing'))).rejects.toThrow('ENOENT');
+    await expect(loadInventory(directory)).rejects.toThrow('EISDIR');
+  });
+
+  it('may begin with a byte order mark', async () => {
+    expect(await load(`\uFEFF${SHOP}`)).toEqual(await load(SHOP));
+  });
+
+  it('links a standby, and gives it a free ID and another port on a shared host', async () => {
+    const { clusters, hosts } = await load(`${PAIR}  standbyOf: shop\n  id: 1`);
+
+    expect(clusters).toMatchObject([
+      { id: 2, standbyClusters: [{ name: 'other', obClusterId: 2002 }] },
+      { id: 1, type: 'STANDBY' },
+    ]);
+    expect(clusters.map(({ zones }) => zones[0]?.servers[0]?.sqlPort)).toEqual([2881, 3881]);
+    expect(hosts).toMatchObject([
+      { name: 'shop-1', services: [{ name: 'shop:2001' }, { name: 'other:2002' }] },
+      { name: 'other-2' },
+    ]);
+  });
+
+  it('lists an OBProxy that only a host names', async () => {
+    const { proxyClusters } = await load(`${HOST}  services: [{ type: OB_PROXY, name: front }]`);
+
+    expect(proxyClusters).toMatchObject([
+      { name: 'front', obproxies: [{ ip: '10.0.0.1' }], obLinks: [{ clusterName: 'shop' }] },
+    ]);
+  });
+
+  it.each([
+    ['the built-in example', createExampleInventory()],
+    ['`npm run inventory`', buildRehearsalInventory(5)],
+    ['`npm run inventory -- --proxy-first`', buildProxyFirstInventory(5)],
+  ])('keeps every record of %s', async (_source, inventory) => {
+    const json = JSON.stringify(inventory);
+
+    expect(await load(json)).toMatchObject(JSON.parse(json));
+  });
+});
