@@ -2,4 +2,6 @@
 // program that is slow to react to Ctrl+C before that can clean up.
 process.env.TSX_DISABLE_CACHE = '1';
 await import('tsx');
-await import('./story.ts');
+
+const { checkNodeVersion } = await import('../../../src/cli/node-version.ts');
+if (checkNodeVersion()) await import('./story.ts');
