@@ -5,12 +5,12 @@ import { listStatefulElements } from '../../../src/simulators/slack/shared/state
 import { PHASE_ICONS } from '../../../src/slack/text/icons.ts';
 import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';
 import { flattenBlocks, getMessageText, getVisibleText } from '../../support/slack/block-text.ts';
+import { FIELDS } from '../../support/slack/ids.ts';
 import type { ModalDriver } from '../../support/slack/modal-driver.ts';
 import type { UserDriver } from '../../support/slack/user-driver.ts';
 import { waitUntil } from '../../support/system/wait-until.ts';
 import { quote, quoteLive, quoteTyping } from './terminal.ts';
 
-const PROGRESS_BLOCK_ID = JSON.stringify({ kind: 'progress' } satisfies ReplyTopic);
 const FINISHED_STEP_MARK = '✓';
 
 /** Shows a message with names instead of user IDs, and without its overflow menu. */
@@ -23,6 +23,15 @@ export async function showMessage(reader: UserDriver, message: MessageSnapshot):
   const [headline = '', ...body] = text.split('\n');
   await quote(headline, 'bold');
   await quote(body.join('\n'));
+}
+
+export async function typeSlashCommand(user: UserDriver, command: string): Promise<void> {
+  await quoteTyping(command);
+  await user.runCommand(command);
+}
+
+export async function showModal(modal: ModalDriver): Promise<void> {
+  await quote(removeMarkup(modal.text()));
 }
 
 /** Shows a form's title, and everything above its first field. */
@@ -47,7 +56,10 @@ export async function showFilledFields(reader: UserDriver, form: ModalDriver): P
 
     await quote(getVisibleText(block.label));
     for (const choice of choices) await quote(`  ${choice}`, 'cyan');
-    if (typeof state.value === 'string') await quoteTyping(state.value);
+
+    // A user's inventory may hold real passwords.
+    const isPassword = FIELDS.rootPassword.test(blockId) || FIELDS.proxyroPassword.test(blockId);
+    if (typeof state.value === 'string') await quoteTyping(isPassword ? '••••••••' : state.value);
   }
   await quote(`[${form.view.submit}]`);
 }
@@ -63,7 +75,7 @@ export function createProgressFollower(reader: UserDriver, card: MessageSnapshot
   async function showNewSteps(): Promise<boolean> {
     // A kill right after a post makes the bot repeat the reply, and it then edits only the newer one.
     const replies = await reader.fetchReplies(card.channel, card.ts);
-    const reply = replies.findLast(({ blocks }) => blocks?.[0]?.block_id === PROGRESS_BLOCK_ID);
+    const reply = replies.findLast((message) => getReplyTopic(message)?.kind === 'progress');
     if (reply === undefined) return false;
 
     // The reply's first line names the cluster, and the others are the steps.
@@ -86,6 +98,18 @@ export function createProgressFollower(reader: UserDriver, card: MessageSnapshot
       { timeoutMs: 120_000, intervalMs: 100 },
     );
   };
+}
+
+/** Returns what a reply is about, or `undefined` if its first block does not say. */
+export function getReplyTopic({ blocks }: MessageSnapshot): ReplyTopic | undefined {
+  const blockId = blocks?.[0]?.block_id;
+  return typeof blockId === 'string' && blockId.startsWith('{') ? JSON.parse(blockId) : undefined;
+}
+
+/** Whether a reply reports a blocked or stalled migration. A delay may still pass. */
+export function isStandstillAlert(reply: MessageSnapshot): boolean {
+  const topic = getReplyTopic(reply);
+  return topic?.kind === 'alert' && topic.state !== 'delayed';
 }
 
 function removeMarkup(text: string): string {

@@ -63,6 +63,12 @@ export function keepLiveLine(): void {
   liveLine = undefined;
 }
 
+/** Prints the help or an error, and exits. Once the stage is open, its `exit` does this and cleans up. */
+export function exitWithText(code: number, text: string): Promise<never> {
+  const stream = code === 0 ? stdout : process.stderr;
+  return new Promise(() => stream.write(`${text}\n`, () => process.exit(code)));
+}
+
 function writeText(text: string): void {
   const eraseLine = IS_ANIMATED && liveLine !== undefined ? '\r\x1b[K' : '';
   liveLine = undefined;
