@@ -127,3 +127,8 @@ export function createPatternSchema(pattern: RegExp, message: string): z.ZodStri
 export function isLoopback(hostname: string): boolean {
   return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 }
+
+/** Whether the user typed `npm start --fresh`. Without `--`, npm turns the option into a variable. */
+export function hasNpmFreshOption(): boolean {
+  return process.env.npm_config_fresh === 'true';
+}

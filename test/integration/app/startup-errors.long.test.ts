@@ -71,13 +71,13 @@ describe('a failed startup', () => {
     expect(message).toMatch(/EISDIR.*read and write.*set MOVEOUT_DATA_DIR/);
   });
 
-  it("suggests deleting the OCP simulator's state if that is damaged", async () => {
+  it("suggests an empty directory if the OCP simulator's state is damaged", async () => {
     await mkdir(directory);
     await writeFile(join(directory, 'ocp.json'), '{');
 
     const { message } = await captureStartupError();
 
-    expect(message).toMatch(/ocp\.json is damaged\. Delete/);
+    expect(message).toMatch(/ocp\.json is damaged.*empty data directory/);
   });
 
   it('names MOVEOUT_METRICS_PORT if that port is in use', async () => {
