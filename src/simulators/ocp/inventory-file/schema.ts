@@ -41,14 +41,20 @@ const tenantSchema = z.looseObject({
   role: roleSchema.optional(),
 });
 
+/** The other statuses that OCP documents for a cluster that it manages. */
 const BUSY_STATUSES = [
+  'ABANDONED',
   'CREATING',
   'DELETING',
+  'DISCONNECTING',
+  'FAILOVER',
   'MOVINGOUT',
   'OPERATING',
   'RESTARTING',
   'STARTING',
+  'STARTING_IN_READ_ONLY',
   'STOPPING',
+  'SWITCHOVER',
   'TAKINGOVER',
   'UPGRADING',
 ];
