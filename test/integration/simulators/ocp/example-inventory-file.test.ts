@@ -4,7 +4,7 @@
  * `reporting-3` also runs OMS.
  */
 import { describe, expect, it } from 'vitest';
-import { loadInventory } from '../../../../src/simulators/ocp/state/inventory.ts';
+import { loadInventory } from '../../../../src/simulators/ocp/inventory-file/loader.ts';
 import { runStory, waitAndExpect } from '../../../support/stories/story.ts';
 import { fillForm } from '../../../support/world/actors/slack-user.ts';
 

@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { loadInventory } from '../../../../src/simulators/ocp/inventory-file/loader.ts';
 import { createExampleInventory } from '../../../../src/simulators/ocp/state/example-inventory.ts';
-import { loadInventory } from '../../../../src/simulators/ocp/state/inventory.ts';
 import { buildProxyFirstInventory, buildRehearsalInventory } from '../../../support/ocp/large-inventory.ts';
 import { createTempDir } from '../../../support/system/temp-directory.ts';
 
