@@ -14,6 +14,7 @@ import type { Lease } from '../storage/lease.ts';
 export const SAVED_DEMO_TOKEN = 'xoxb-local-demo';
 
 const FRESH_HINT = 'To start over with a demo that saves nothing, run: npm start -- --fresh';
+const RESET_HINT = 'To discard the saved demo, delete its directory while no demo is running.';
 
 export interface SavedDemo {
   readonly directory: string;
@@ -40,7 +41,7 @@ export function createDemoLoaders(
 ): Pick<AppOptions, 'createStorage' | 'openOcps'> {
   function addAdvice(error: unknown): unknown {
     if (!(error instanceof OperationalError || isSystemError(error))) return error;
-    const message = `The saved demo in ${directory} cannot be used.\n${error.message}\n${FRESH_HINT}`;
+    const message = `The saved demo in ${directory} cannot be used.\n${error.message}\n${FRESH_HINT}\n${RESET_HINT}`;
     return new SetupError(message, { cause: error });
   }
 
