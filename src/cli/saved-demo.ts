@@ -13,7 +13,8 @@ import type { Lease } from '../storage/lease.ts';
 /** The bot token encrypts the stored secrets, so a saved demo needs the same one after a restart. It is no secret. */
 export const SAVED_DEMO_TOKEN = 'xoxb-local-demo';
 
-const FRESH_HINT = 'To start over with a demo that saves nothing, run: npm start -- --fresh';
+const FRESH_HINT =
+  'To start over with a demo that saves nothing, run this with the same settings: npm start -- --fresh';
 const RESET_HINT = 'To discard the saved demo, delete its directory while no demo is running.';
 
 export interface SavedDemo {
@@ -30,7 +31,7 @@ export function locateSavedDemo(dataDirectory: string, inventoryHash: string): S
 
 export function describeSavedDemo({ directory, isContinued }: SavedDemo): string {
   const opening = isContinued ? 'Continuing the demo that is saved in' : 'This is a new demo. It is saved in';
-  return `${opening} ${directory}\n${FRESH_HINT}`;
+  return `${opening} ${directory}\n${FRESH_HINT}\n${RESET_HINT}`;
 }
 
 /** Returns the steps of the startup that load the demo's requests, messages and clusters. */

@@ -38,7 +38,9 @@ export async function showModal(modal: ModalDriver): Promise<void> {
 export async function showFormIntro({ view }: ModalDriver): Promise<void> {
   const firstField = view.blocks.findIndex(({ type }) => type === 'input');
   await quote(view.title, 'bold');
-  await quote(removeMarkup(flattenBlocks(view.blocks.slice(0, firstField))));
+  await quote(
+    removeMarkup(flattenBlocks(view.blocks.slice(0, firstField).filter(({ type }) => type !== 'header'))),
+  );
 }
 
 /** Shows each filled field with the value that the form will submit. Hints and unselected options are left out. */
