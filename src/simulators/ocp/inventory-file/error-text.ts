@@ -63,7 +63,9 @@ export function formatFieldFix(issue: z.core.$ZodRawIssue): string {
 function formatUnknownField(key: string, value: unknown, known: readonly string[]): string {
   // A missing space or quote turns a value into a key, as in `{ password:secret }`.
   const isFieldName = value !== null && /^[a-z_-]+$/i.test(key);
-  const fix = suggest(key, known) ?? `Remove it, or use one of ${known.join(', ')}.`;
+  // A server's address is `ip`, so users write that for a host too, where the nearest spelling is `id`.
+  const meant = key === 'ip' ? 'innerIpAddress' : key;
+  const fix = suggest(meant, known) ?? `Remove it, or use one of ${known.join(', ')}.`;
   return isFieldName ? `Unknown field ${key}. ${fix}` : `Unknown field. ${fix}`;
 }
 

@@ -32,6 +32,7 @@ const MISTAKES: [flaw: string, content: string | Buffer, expected: string][] = [
     'clusters[0]: Unknown field standbyof. Did you mean standbyOf?',
   ],
   ['a value that became a field', 'clusters: [{ password: a,secret }]', 'Unknown field.'],
+  ['ip in a host', `${SHOP}hosts: [{ ip: 10.0.0.1 }]`, 'Did you mean innerIpAddress?'],
   ['a forgotten value', `${SHOP}  standbyOf:`, 'standbyOf: The value is missing'],
   ['a misspelled status', `${SHOP}  status: stoped`, 'Did you mean STOPPED?'],
   ['an unknown type', `${SHOP}  type: secret`, 'type: Write one of PRIMARY, STANDBY'],
