@@ -132,3 +132,8 @@ export function isLoopback(hostname: string): boolean {
 export function hasNpmFreshOption(): boolean {
   return process.env.npm_config_fresh === 'true';
 }
+
+/** Whether the user typed `npm start --inventory=FILE`, which npm turns into a variable too. */
+export function hasNpmInventoryOption(): boolean {
+  return process.env.npm_config_inventory !== undefined;
+}
