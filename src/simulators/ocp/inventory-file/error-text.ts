@@ -30,6 +30,7 @@ const CONSISTENCY_FIXES = {
   'primary-as-standby': 'This cluster has the type PRIMARY. Remove type or standbyOf.',
   'unknown-standby': 'No cluster matches. Remove it, and add standbyOf to the standby.',
   'unknown-tenant': "The cluster has no such tenant. Add it to the cluster's tenants.",
+  'unknown-address': 'No cluster has this server. Correct the address, or give a separate host a name.',
   'unknown-host': 'The host at this address has another ID. Remove hostId.',
 };
 

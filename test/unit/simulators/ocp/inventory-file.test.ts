@@ -20,6 +20,7 @@ const MISTAKES: [flaw: string, content: string | Buffer, expected: string][] = [
   ['an empty file', '# Nothing', 'is empty'],
   ['UTF-16', Buffer.from(SHOP, 'utf16le'), 'Save it as UTF-8'],
   ['truncated JSON', '{"credentials":[{"password":"secret"', 'at line 1'],
+  ['a mistyped host', `${SHOP}hosts:\n- innerIpAddress: 10.0.0.7`, 'hosts[0].innerIpAddress: No cluster'],
   ['two documents', `${SHOP}---\n${SHOP}`, 'line 4. A second document'],
   ['a repeated field', `${SHOP}  name: secret`, 'line 4. A field appears twice'],
   ['a YAML warning', `${SHOP}  status: !secret RUNNING`, 'line 4. Put quotes'],
