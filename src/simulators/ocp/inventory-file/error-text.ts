@@ -3,6 +3,7 @@ import { minBy } from 'es-toolkit';
 import leven from 'leven';
 import type { YAMLError } from 'yaml';
 import * as z from 'zod';
+import { toDotPath } from 'zod/v4/core';
 import { isLikelyTypo } from '../../../domain/cluster/cluster.ts';
 import type { Inconsistency } from './consistency.ts';
 
@@ -71,7 +72,7 @@ function formatUnknownField(key: string, value: unknown, known: readonly string[
 }
 
 export function formatIssue({ path, message }: z.core.$ZodIssue): string {
-  return `${z.core.toDotPath(path) || 'Top level'}: ${message}`;
+  return `${toDotPath(path) || 'Top level'}: ${message}`;
 }
 
 export function formatInconsistency(problem: Inconsistency): string {
