@@ -1,6 +1,6 @@
 import type { Allowlist } from '../domain/actions/permissions.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import type { SchedulePolicy } from '../domain/status/observations.ts';
+import type { SchedulePolicy } from '../domain/status/last-seen.ts';
 import type { DiagnosticCheck } from '../lib/diagnostics.ts';
 import type { Engine } from '../ports/engine.ts';
 import type { Clock, ErrorReporter, Logger } from '../ports/runtime.ts';

@@ -1,11 +1,11 @@
 import type { Failure } from '../../domain/failure/failure.ts';
 import { isPending } from '../../domain/migration/migration.ts';
 import { hasEnded } from '../../domain/request/request.ts';
-import { extendBackoff } from '../../domain/steps/delays.ts';
-import type { DetailedObservation } from '../../domain/steps/detailed-observation.ts';
-import type { Delay, MigrationMemory, Timer } from '../../domain/steps/memory.ts';
-import type { StepContext } from '../../domain/steps/step-context.ts';
-import { getUnderControlTime, getWatchStart } from '../../domain/steps/watch-times.ts';
+import { extendBackoff } from '../../domain/step-rules/delay-limits.ts';
+import type { DetailedObservation } from '../../domain/step-rules/detailed-observation.ts';
+import type { Delay, MigrationMemory, Timer } from '../../domain/step-rules/memory.ts';
+import type { StepContext } from '../../domain/step-rules/step-context.ts';
+import { getUnderControlTime, getWatchStart } from '../../domain/step-rules/watch-times.ts';
 import type { EngineContext } from '../context.ts';
 
 /** Makes every change to a migration's memory, which all lanes and users' clicks share. */

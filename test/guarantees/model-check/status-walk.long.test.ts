@@ -9,7 +9,7 @@ import { decideAction } from '../../../src/domain/actions/decision.ts';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { LifecycleEvent } from '../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
-import type { MigrationObservation } from '../../../src/domain/status/observations.ts';
+import type { MigrationObservation } from '../../../src/domain/status/last-seen.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import { buildRequest } from '../../support/domain/request-builder.ts';
 import { atMinute, buildClusterSpec, GRACE } from '../../support/domain/requests.ts';

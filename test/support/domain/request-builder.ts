@@ -34,7 +34,7 @@ import type {
   MigrationObservation,
   RequestObservations,
   StatusContext,
-} from '../../../src/domain/status/observations.ts';
+} from '../../../src/domain/status/last-seen.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import { atMinute, buildEvent, EXAMPLE_SPEC, GRACE, REQUEST_ID, UNRESTRICTED_SCHEDULE } from './requests.ts';

@@ -3,7 +3,7 @@
 import type { RequestEvent } from '../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { foldRequest } from '../../../src/domain/request/request-fold.ts';
-import type { RequestObservations } from '../../../src/domain/status/observations.ts';
+import type { RequestObservations } from '../../../src/domain/status/last-seen.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { type Cursor, cursorSchema } from '../../../src/ports/storage.ts';
 import type { EditResult, Thread } from '../../../src/slack/publisher/thread.ts';

@@ -8,7 +8,7 @@ import type { Task } from '../cluster/task.ts';
 import type { ClusterLocations, Sighting } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { MigrationObservation } from '../status/observations.ts';
+import type { MigrationObservation } from '../status/last-seen.ts';
 import type { Timeouts } from './timeouts.ts';
 
 /** A condition, and since when it has held. */

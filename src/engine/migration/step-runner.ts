@@ -6,22 +6,22 @@
  */
 
 import { requireTaskOperation } from '../../domain/migration/migration.ts';
-import { explainLag } from '../../domain/steps/delays.ts';
-import type { DetailedObservation } from '../../domain/steps/detailed-observation.ts';
-import { findStartTime, type Lane } from '../../domain/steps/turns.ts';
+import { explainLag } from '../../domain/step-rules/delay-limits.ts';
+import type { DetailedObservation } from '../../domain/step-rules/detailed-observation.ts';
+import { findStartTime, type Lane } from '../../domain/step-rules/turns.ts';
 import { tryRead } from '../observation/unknown-fact.ts';
 import type { Attempt } from './attempt.ts';
-import { restoreBackupStrategies } from './backups.ts';
 import { retryOrStall, retryShortly, unlessBackingOff } from './delays.ts';
-import { deleteHosts } from './host-deletion.ts';
-import { moveOut } from './move-out.ts';
 import { chooseStep } from './next-step.ts';
-import { recordRejection } from './operations.ts';
-import { continueAfterOutage, watchStall } from './stall-recovery.ts';
+import { recordRejection } from './operation-sender.ts';
 import { CONTINUE, requeueAfter, type StepResult } from './step-result.ts';
-import { takeOver } from './takeover.ts';
-import { reportFailedTask } from './task-failure.ts';
-import { recoverTask } from './task-recovery.ts';
+import { restoreBackupStrategies } from './steps/backup-restoration.ts';
+import { deleteHosts } from './steps/host-deletion.ts';
+import { moveOut } from './steps/move-out.ts';
+import { continueAfterOutage, watchStall } from './steps/stall-recovery.ts';
+import { takeOver } from './steps/takeover.ts';
+import { reportFailedTask } from './steps/task-failure.ts';
+import { recoverTask } from './steps/task-recovery.ts';
 
 const UNTIL_REQUEST_CHANGES = requeueAfter(Number.POSITIVE_INFINITY);
 

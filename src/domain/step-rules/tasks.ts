@@ -6,7 +6,7 @@ import { findRelevantTask, type ObservedTask } from '../migration/location.ts';
 import { type Migration, mayHaveLeftSource, type TaskOperation } from '../migration/migration.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
 import { getClusterSpec } from '../request/request.ts';
-import type { MigrationObservation } from '../status/observations.ts';
+import type { MigrationObservation } from '../status/last-seen.ts';
 import type { StepContext } from './step-context.ts';
 
 /**

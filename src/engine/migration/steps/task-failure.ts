@@ -1,14 +1,14 @@
-import { formatHostName, isOffline } from '../../domain/cluster/cluster.ts';
-import type { Subtask, Task } from '../../domain/cluster/task.ts';
-import type { Failure } from '../../domain/failure/failure.ts';
-import type { ClusterObservation } from '../../domain/migration/location.ts';
-import type { TaskOperation } from '../../domain/migration/migration.ts';
-import { getClusterSpec, getOcpName } from '../../domain/request/request.ts';
-import { getResponsibleOcp } from '../../domain/steps/delays.ts';
-import { ignoreUnknown, requireFact, tryRead } from '../observation/unknown-fact.ts';
-import { loadRequestSecrets } from '../secrets/request-secrets.ts';
-import type { Attempt } from './attempt.ts';
-import { CONTINUE, type StepResult } from './step-result.ts';
+import { formatHostName, isOffline } from '../../../domain/cluster/cluster.ts';
+import type { Subtask, Task } from '../../../domain/cluster/task.ts';
+import type { Failure } from '../../../domain/failure/failure.ts';
+import type { ClusterObservation } from '../../../domain/migration/location.ts';
+import type { TaskOperation } from '../../../domain/migration/migration.ts';
+import { getClusterSpec, getOcpName } from '../../../domain/request/request.ts';
+import { getResponsibleOcp } from '../../../domain/step-rules/delay-limits.ts';
+import { ignoreUnknown, requireFact, tryRead } from '../../observation/unknown-fact.ts';
+import { loadRequestSecrets } from '../../secrets/request-secrets.ts';
+import type { Attempt } from '../attempt.ts';
+import { CONTINUE, type StepResult } from '../step-result.ts';
 
 /** Stalls a migration on its failed task. The failure is reported even if its details cannot be read. */
 export async function reportFailedTask(

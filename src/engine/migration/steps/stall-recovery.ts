@@ -1,20 +1,20 @@
 /** Ends the stalls that need no operator, once their cause is gone. */
 
 import { omit } from 'es-toolkit';
-import { isFailedLogin } from '../../domain/failure/failure.ts';
-import { decideNextStep } from '../../domain/migration/state-machine.ts';
-import type { DetailedObservation } from '../../domain/steps/detailed-observation.ts';
-import { canRecheck, isSameBlocker } from '../../domain/steps/preparation.ts';
-import { findObstacle, isBlockedByGroup } from '../../domain/steps/proxies.ts';
-import { ignoreUnknown } from '../observation/unknown-fact.ts';
-import type { Attempt } from './attempt.ts';
-import { deliverCredentials } from './credentials.ts';
-import { endStall, stall } from './delays.ts';
+import { isFailedLogin } from '../../../domain/failure/failure.ts';
+import { decideNextStep } from '../../../domain/migration/state-machine.ts';
+import type { DetailedObservation } from '../../../domain/step-rules/detailed-observation.ts';
+import { canRecheck, isSameBlocker } from '../../../domain/step-rules/preconditions.ts';
+import { findObstacle, isBlockedByGroup } from '../../../domain/step-rules/proxies.ts';
+import { ignoreUnknown } from '../../observation/unknown-fact.ts';
+import type { Attempt } from '../attempt.ts';
+import { endStall, stall } from '../delays.ts';
+import { CONTINUE, requeueAfter, type StepResult } from '../step-result.ts';
+import { deliverCredentials } from './credential-delivery.ts';
 import { observeHosts } from './host-deletion.ts';
 import { checkMoveOut } from './move-out.ts';
 import { runPreparationChecks } from './preparation.ts';
-import { checkProxyGroup } from './proxies.ts';
-import { CONTINUE, requeueAfter, type StepResult } from './step-result.ts';
+import { checkProxyGroup } from './proxy-move-out.ts';
 import { checkTakeover } from './takeover.ts';
 
 /**

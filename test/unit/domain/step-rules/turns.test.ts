@@ -1,6 +1,6 @@
 /** Which lane works on a migration, and when a lane is due. */
 import { describe, expect, it } from 'vitest';
-import { findLane, getTimeUntilWatch } from '../../../../src/domain/steps/turns.ts';
+import { findLane, getTimeUntilWatch } from '../../../../src/domain/step-rules/turns.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { atMinute, TWO_MIGRATIONS, UNRESTRICTED_SCHEDULE } from '../../../support/domain/requests.ts';
 

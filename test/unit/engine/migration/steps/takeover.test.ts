@@ -1,14 +1,14 @@
 /** A click observes the OCPs too, and may see `payments` back in hz just before sh is to take it over. */
 import { describe, expect, it, vi } from 'vitest';
-import { reconcileMigrations } from '../../../../src/engine/migration/reconciler.ts';
-import { handleAction } from '../../../../src/engine/request/action-handler.ts';
-import { addSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
-import { buildReader } from '../../../support/app/fake-reader.ts';
-import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../support/app/idle-engine.ts';
-import { PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
-import { UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
-import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { GRACE, PAYMENTS } from '../../../support/domain/requests.ts';
+import { reconcileMigrations } from '../../../../../src/engine/migration/reconciler.ts';
+import { handleAction } from '../../../../../src/engine/request/action-handler.ts';
+import { addSecrets } from '../../../../../src/engine/secrets/request-secrets.ts';
+import { buildReader } from '../../../../support/app/fake-reader.ts';
+import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../../support/app/idle-engine.ts';
+import { PAYMENTS_CLUSTER } from '../../../../support/domain/clusters.ts';
+import { UNREACHABLE_OCP } from '../../../../support/domain/ocp-states.ts';
+import { buildRequest } from '../../../../support/domain/request-builder.ts';
+import { GRACE, PAYMENTS } from '../../../../support/domain/requests.ts';
 
 const BACK_IN_SOURCE = { clusters: [{ ...PAYMENTS_CLUSTER, id: 77 }] };
 

@@ -1,12 +1,12 @@
 /** Recreates the backup strategies in the OCP that has taken the clusters over, which makes no backups without them. */
 
-import { isClusterScope } from '../../domain/backup/backup-scope.ts';
-import { getRecordedStates, getRecords } from '../../domain/backup/backup-setup.ts';
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import { listPreviousStrategies } from '../../domain/migration/history.ts';
-import { isManaging } from '../../domain/observation/presence.ts';
-import type { RequestSecrets } from '../../domain/request/secrets.ts';
+import { isClusterScope } from '../../../domain/backup/backup-scope.ts';
+import { getRecordedStates, getRecords } from '../../../domain/backup/backup-setup.ts';
+import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../../domain/cluster/cluster-spec.ts';
+import { listPreviousStrategies } from '../../../domain/migration/history.ts';
+import { isManaging } from '../../../domain/observation/presence.ts';
+import type { RequestSecrets } from '../../../domain/request/secrets.ts';
 import {
   findSavedSettings,
   getBackupPollMs,
@@ -16,16 +16,16 @@ import {
   type ObservedStrategy,
   selectStrategies,
   toStrategyState,
-} from '../../domain/steps/backups.ts';
-import type { DetailedObservation } from '../../domain/steps/detailed-observation.ts';
-import { sortBy } from '../../lib/sorting.ts';
-import { fetchStrategyStates } from '../observation/backup-check.ts';
-import { requireFact } from '../observation/unknown-fact.ts';
-import { loadRequestSecrets } from '../secrets/request-secrets.ts';
-import type { Attempt } from './attempt.ts';
-import { send } from './calls.ts';
-import { endStall } from './delays.ts';
-import { CONTINUE, requeueAfter, type StepResult } from './step-result.ts';
+} from '../../../domain/step-rules/backups.ts';
+import type { DetailedObservation } from '../../../domain/step-rules/detailed-observation.ts';
+import { sortBy } from '../../../lib/sorting.ts';
+import { fetchStrategyStates } from '../../observation/backup-check.ts';
+import { requireFact } from '../../observation/unknown-fact.ts';
+import { loadRequestSecrets } from '../../secrets/request-secrets.ts';
+import type { Attempt } from '../attempt.ts';
+import { send } from '../calls.ts';
+import { endStall } from '../delays.ts';
+import { CONTINUE, requeueAfter, type StepResult } from '../step-result.ts';
 
 /**
  * Sends the missing strategies, and waits for them. The migration stalls if it has to give up one that was promised.

@@ -12,9 +12,9 @@ import {
 import type { Migration, TaskOperation } from '../migration/migration.ts';
 import { hasEmptyList, isManaging } from '../observation/presence.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
-import { getResponsibleOcp } from './delays.ts';
+import { locateClusters, trackSightings } from './cluster-tracking.ts';
+import { getResponsibleOcp } from './delay-limits.ts';
 import type { DetailedObservation, ObservationResult } from './detailed-observation.ts';
-import { locateClusters, trackSightings } from './locations.ts';
 import { isConfirmed, type Timer } from './memory.ts';
 import { hasJustMovedOut } from './reports.ts';
 import type { StepContext } from './step-context.ts';

@@ -1,16 +1,16 @@
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { Operation } from '../../domain/events/events.ts';
-import type { FailedCheck } from '../../domain/failure/failure.ts';
-import type { OperationStep } from '../../domain/migration/effects.ts';
-import type { TakeoverParams } from '../../domain/observation/precheck.ts';
-import { getClusterSpec, getOcpName } from '../../domain/request/request.ts';
-import { type OperationIntent, toSentSecrets } from '../../domain/steps/operations.ts';
-import { deleteRejectedSecret } from '../secrets/request-secrets.ts';
-import type { Attempt } from './attempt.ts';
-import { stall } from './delays.ts';
-import { checkOnRecentReads } from './next-step.ts';
-import { fetchLastTaskId, recordRejection, recordTask, sendOperation } from './operations.ts';
-import { CONTINUE, type StepResult } from './step-result.ts';
+import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import type { Operation } from '../../../domain/events/events.ts';
+import type { FailedCheck } from '../../../domain/failure/failure.ts';
+import type { OperationStep } from '../../../domain/migration/effects.ts';
+import type { TakeoverParams } from '../../../domain/observation/precheck.ts';
+import { getClusterSpec, getOcpName } from '../../../domain/request/request.ts';
+import { type OperationIntent, toSentSecrets } from '../../../domain/step-rules/operations.ts';
+import { deleteRejectedSecret } from '../../secrets/request-secrets.ts';
+import type { Attempt } from '../attempt.ts';
+import { stall } from '../delays.ts';
+import { checkOnRecentReads } from '../next-step.ts';
+import { fetchLastTaskId, recordRejection, recordTask, sendOperation } from '../operation-sender.ts';
+import { CONTINUE, type StepResult } from '../step-result.ts';
 
 type TakeoverCheck =
   | { readonly kind: 'passed'; readonly params: TakeoverParams; readonly lastTaskId: number }

@@ -6,24 +6,24 @@
  */
 
 import { describe } from 'vitest';
-import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
-import type { BackupReport, BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';
+import { CLUSTER_SCOPE } from '../../../../../src/domain/backup/backup-scope.ts';
+import type { BackupReport, BackupStrategy } from '../../../../../src/domain/backup/backup-strategy.ts';
 import {
   CLUSTER_STRATEGY,
   OTHER_STRATEGY,
   REJECTED,
   TENANT_STRATEGY,
-} from '../../../support/domain/backups.ts';
+} from '../../../../support/domain/backups.ts';
 import {
   buildTask,
   PAYMENTS_CLUSTER,
   REPLICA_CLUSTER,
   REPLICA_SPEC,
-} from '../../../support/domain/clusters.ts';
-import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
-import { managing, type OcpState } from '../../../support/domain/ocp-states.ts';
-import { buildClusterSpec, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { LOOKS_AGAIN, STAYS_STALLED } from './effects.ts';
+} from '../../../../support/domain/clusters.ts';
+import { buildRecoveryEvent } from '../../../../support/domain/migration-states.ts';
+import { managing, type OcpState } from '../../../../support/domain/ocp-states.ts';
+import { buildClusterSpec, PAYMENTS, REPLICA } from '../../../../support/domain/requests.ts';
+import { LOOKS_AGAIN, STAYS_STALLED } from '../effects.ts';
 import {
   AFTER_TAKEOVER,
   approving,
@@ -32,9 +32,9 @@ import {
   WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
-} from './situations.ts';
-import { testSteps } from './step-cases.ts';
-import { isoAtSecond } from './step-runner.ts';
+} from '../situations.ts';
+import { testSteps } from '../step-cases.ts';
+import { isoAtSecond } from '../step-runner.ts';
 
 /** The cluster is in the target, and had these strategies in the source. The next pass sends the first of them. */
 function arriveWith(...saved: BackupStrategy[]): StepSituation {

@@ -3,7 +3,7 @@ import type { CurrentLocations } from '../actions/actions.ts';
 import type { ActionKind } from '../events/events.ts';
 import { findCompetingOcp, type Migration } from '../migration/migration.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
-import { getResponsibleOcp } from './delays.ts';
+import { getResponsibleOcp } from './delay-limits.ts';
 import type { MigrationMemory } from './memory.ts';
 import { observeMigration, type Readings } from './observation.ts';
 import type { StepContext } from './step-context.ts';

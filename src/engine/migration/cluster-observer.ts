@@ -8,13 +8,18 @@ import { isOcpRequired } from '../../domain/migration/location.ts';
 import type { TaskOperation } from '../../domain/migration/migration.ts';
 import type { PresenceReport } from '../../domain/observation/sightings.ts';
 import { getOcpName } from '../../domain/request/request.ts';
-import { getResponsibleOcp } from '../../domain/steps/delays.ts';
-import type { ObservationResult } from '../../domain/steps/detailed-observation.ts';
-import { listSoughtClusters } from '../../domain/steps/locations.ts';
-import { applySuccess, needsLists, observeMigration, type Readings } from '../../domain/steps/observation.ts';
-import { getExpectation, getReadTimeoutMs, listThirdOcps } from '../../domain/steps/reports.ts';
-import type { StepContext } from '../../domain/steps/step-context.ts';
-import { toOperationTask } from '../../domain/steps/tasks.ts';
+import { listSoughtClusters } from '../../domain/step-rules/cluster-tracking.ts';
+import { getResponsibleOcp } from '../../domain/step-rules/delay-limits.ts';
+import type { ObservationResult } from '../../domain/step-rules/detailed-observation.ts';
+import {
+  applySuccess,
+  needsLists,
+  observeMigration,
+  type Readings,
+} from '../../domain/step-rules/observation.ts';
+import { getExpectation, getReadTimeoutMs, listThirdOcps } from '../../domain/step-rules/reports.ts';
+import type { StepContext } from '../../domain/step-rules/step-context.ts';
+import { toOperationTask } from '../../domain/step-rules/tasks.ts';
 import { fetchPresence } from '../observation/presence.ts';
 import type { Reader } from '../observation/reader.ts';
 import { tryRead } from '../observation/unknown-fact.ts';

@@ -13,11 +13,16 @@ import {
   REPLICA_CLUSTER,
   REPLICA_SPEC,
   SHARED_HOST,
-} from '../../../support/domain/clusters.ts';
-import { EMPTY_OCP, EXAMPLE_FAILURE, managing, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
-import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { MOVE_OUT_EVENTS, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { type ExpectedEffect, LOOKS_AGAIN } from './effects.ts';
+} from '../../../../support/domain/clusters.ts';
+import {
+  EMPTY_OCP,
+  EXAMPLE_FAILURE,
+  managing,
+  UNREACHABLE_OCP,
+} from '../../../../support/domain/ocp-states.ts';
+import { buildRequest } from '../../../../support/domain/request-builder.ts';
+import { MOVE_OUT_EVENTS, PAYMENTS, REPLICA } from '../../../../support/domain/requests.ts';
+import { type ExpectedEffect, LOOKS_AGAIN } from '../effects.ts';
 import {
   AFTER_MOVE_OUT,
   approving,
@@ -28,8 +33,8 @@ import {
   WRITE_NOT_SENT,
   withEvents,
   writeRejected,
-} from './situations.ts';
-import { runPasses, testSteps } from './step-cases.ts';
+} from '../situations.ts';
+import { runPasses, testSteps } from '../step-cases.ts';
 
 /** The source still lists host 11, so the first pass requests its deletion. */
 const HOST_LEFT = { ...AFTER_MOVE_OUT, hz: { hosts: [IDLE_HOST] } };

@@ -1,15 +1,15 @@
 /** The turn of `payments`, whose two OBProxies must both move out first. */
 import { describe, expect, it } from 'vitest';
-import type { ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
-import type { RequestSpec } from '../../../../src/domain/events/events.ts';
-import { describeMoveOutRequest } from '../../../../src/domain/steps/proxies.ts';
-import { buildCalendar } from '../../../support/domain/calendars.ts';
-import { managing } from '../../../support/domain/ocp-states.ts';
-import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
-import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { CARDS, isoAtMinute, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
-import { JUST_APPROVED, NEXT_PASS, type StepSituation, withEvents } from './situations.ts';
-import { runPasses, testSteps } from './step-cases.ts';
+import type { ProxySpec } from '../../../../../src/domain/cluster/proxy.ts';
+import type { RequestSpec } from '../../../../../src/domain/events/events.ts';
+import { describeMoveOutRequest } from '../../../../../src/domain/step-rules/proxies.ts';
+import { buildCalendar } from '../../../../support/domain/calendars.ts';
+import { managing } from '../../../../support/domain/ocp-states.ts';
+import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY } from '../../../../support/domain/proxies.ts';
+import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
+import { CARDS, isoAtMinute, PAYMENTS, THREE_MIGRATIONS } from '../../../../support/domain/requests.ts';
+import { JUST_APPROVED, NEXT_PASS, type StepSituation, withEvents } from '../situations.ts';
+import { runPasses, testSteps } from '../step-cases.ts';
 
 const WEB_PROXY: ProxySpec = { ...PROXY, name: 'web', servers: [{ ip: '10.0.7.1', sqlPort: 2883 }] };
 

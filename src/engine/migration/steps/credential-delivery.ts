@@ -1,16 +1,16 @@
 /** Exports the credentials that a move-out deletes from the source, and sends them to the requester. */
 
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { getFailureDescription } from '../../domain/failure/failure.ts';
-import type { MigrationRequest } from '../../domain/request/request.ts';
-import type { CheckedCluster } from '../../domain/steps/preparation.ts';
-import { PreconditionError } from '../../ports/errors.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
-import type { EngineContext } from '../context.ts';
-import { UnknownFactError } from '../observation/unknown-fact.ts';
-import { loadRequestSecrets } from '../secrets/request-secrets.ts';
-import type { Attempt } from './attempt.ts';
-import { send } from './calls.ts';
+import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import { getFailureDescription } from '../../../domain/failure/failure.ts';
+import type { MigrationRequest } from '../../../domain/request/request.ts';
+import type { CheckedCluster } from '../../../domain/step-rules/preconditions.ts';
+import { PreconditionError } from '../../../ports/errors.ts';
+import type { OcpClient } from '../../../ports/ocp-client.ts';
+import type { EngineContext } from '../../context.ts';
+import { UnknownFactError } from '../../observation/unknown-fact.ts';
+import { loadRequestSecrets } from '../../secrets/request-secrets.ts';
+import type { Attempt } from '../attempt.ts';
+import { send } from '../calls.ts';
 
 /**
  * Sends the requester each cluster's credential file, unless they have it or have exported it in the console.

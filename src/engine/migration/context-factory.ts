@@ -1,5 +1,5 @@
 import { getMigration, type MigrationRequest } from '../../domain/request/request.ts';
-import type { StepContext } from '../../domain/steps/step-context.ts';
+import type { StepContext } from '../../domain/step-rules/step-context.ts';
 import { type EngineContext, getMemory } from '../context.ts';
 import { isAwaitingSecondRead } from '../follow-up/follow-up-checker.ts';
 import type { Reader } from '../observation/reader.ts';

@@ -1,7 +1,7 @@
 /** How Moveout reports a failed OCP task, and carries out what an operator chooses. */
 import { describe, expect } from 'vitest';
-import { buildTask, OFFLINE_HOST, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';
-import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
+import { buildTask, OFFLINE_HOST, PAYMENTS_HOST } from '../../../../support/domain/clusters.ts';
+import { buildRecoveryEvent } from '../../../../support/domain/migration-states.ts';
 import {
   EXAMPLE_FAILURE,
   managing,
@@ -10,9 +10,9 @@ import {
   objecting,
   takingOver,
   UNREACHABLE_OCP,
-} from '../../../support/domain/ocp-states.ts';
-import { TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
-import { LOOKS_AGAIN, POLLS_TASK, READS_AGAIN, STAYS_STALLED } from './effects.ts';
+} from '../../../../support/domain/ocp-states.ts';
+import { TAKEOVER_OPERATION } from '../../../../support/domain/requests.ts';
+import { LOOKS_AGAIN, POLLS_TASK, READS_AGAIN, STAYS_STALLED } from '../effects.ts';
 import {
   AFTER_MOVE_OUT,
   DURING_MOVE_OUT,
@@ -23,8 +23,8 @@ import {
   withEvents,
   writeAccepted,
   writeRejected,
-} from './situations.ts';
-import { testSteps } from './step-cases.ts';
+} from '../situations.ts';
+import { testSteps } from '../step-cases.ts';
 
 const FAILED_SUBTASK = { id: 1, name: 'Stop agent', status: 'FAILED', host: PAYMENTS_HOST.address };
 /** Subtask 1 has failed, and subtask 2 has succeeded. */

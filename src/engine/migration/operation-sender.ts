@@ -8,13 +8,13 @@ import {
   needsConfirmation,
   type OperationIntent,
   type Rejection,
-} from '../../domain/steps/operations.ts';
+} from '../../domain/step-rules/operations.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { OcpReader } from '../observation/reader.ts';
 import { ignoreUnknown } from '../observation/unknown-fact.ts';
 import type { Attempt } from './attempt.ts';
 import { sendOnce } from './calls.ts';
-import { observeClusters } from './readings.ts';
+import { observeClusters } from './cluster-observer.ts';
 import { CONTINUE, type StepResult } from './step-result.ts';
 
 /** What has become of a move-out or a takeover. A rejection that Moveout cannot believe yet counts as `unknown`. */

@@ -1,16 +1,16 @@
-import type { Task } from '../../domain/cluster/task.ts';
-import type { MigrationEvent } from '../../domain/events/events.ts';
-import type { FailedCheck, Failure } from '../../domain/failure/failure.ts';
-import type { Migration, TaskOperation } from '../../domain/migration/migration.ts';
-import { getClusterSpec } from '../../domain/request/request.ts';
-import { getResponsibleOcp } from '../../domain/steps/delays.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
-import { ignoreUnknown, tryRead } from '../observation/unknown-fact.ts';
-import type { Attempt } from './attempt.ts';
-import { sendOnce } from './calls.ts';
-import { checkOnRecentReads } from './next-step.ts';
-import { fetchOperationTask } from './readings.ts';
-import { CONTINUE, requeueAfter, type StepResult } from './step-result.ts';
+import type { Task } from '../../../domain/cluster/task.ts';
+import type { MigrationEvent } from '../../../domain/events/events.ts';
+import type { FailedCheck, Failure } from '../../../domain/failure/failure.ts';
+import type { Migration, TaskOperation } from '../../../domain/migration/migration.ts';
+import { getClusterSpec } from '../../../domain/request/request.ts';
+import { getResponsibleOcp } from '../../../domain/step-rules/delay-limits.ts';
+import type { OcpClient } from '../../../ports/ocp-client.ts';
+import { ignoreUnknown, tryRead } from '../../observation/unknown-fact.ts';
+import type { Attempt } from '../attempt.ts';
+import { sendOnce } from '../calls.ts';
+import { fetchOperationTask } from '../cluster-observer.ts';
+import { checkOnRecentReads } from '../next-step.ts';
+import { CONTINUE, requeueAfter, type StepResult } from '../step-result.ts';
 import { listFailedSubtasks } from './task-failure.ts';
 
 /** What an OCP can be asked to do with a failed task. */

@@ -16,7 +16,7 @@ import type { ClusterFacts } from '../preflight/cluster-facts.ts';
 import { type MoveOutParams, shouldKeepClusterInfo } from '../preflight/cluster-plan.ts';
 import { getClusterSpec, getOcpName, type MigrationRequest } from '../request/request.ts';
 import type { SentSecrets } from '../request/secrets.ts';
-import { getResponsibleOcp } from './delays.ts';
+import { getResponsibleOcp } from './delay-limits.ts';
 import type { DetailedObservation } from './detailed-observation.ts';
 import type { StepContext } from './step-context.ts';
 

@@ -4,24 +4,24 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
-import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
-import { reconcileMigrations } from '../../../../src/engine/migration/reconciler.ts';
-import { requireRequest } from '../../../../src/engine/request/request-lookup.ts';
-import { deleteUnneededSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
-import type { OcpClient } from '../../../../src/ports/ocp-client.ts';
-import type { SecretStore } from '../../../../src/ports/storage.ts';
-import { buildReader } from '../../../support/app/fake-reader.ts';
-import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../support/app/idle-engine.ts';
-import { PAYMENTS_CLUSTER, REPLICA_CLUSTER, REPLICA_SPEC } from '../../../support/domain/clusters.ts';
-import { MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
-import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import type { RequestSecrets } from '../../../../../src/domain/request/secrets.ts';
+import { reconcileMigrations } from '../../../../../src/engine/migration/reconciler.ts';
+import { requireRequest } from '../../../../../src/engine/request/request-lookup.ts';
+import { deleteUnneededSecrets } from '../../../../../src/engine/secrets/request-secrets.ts';
+import type { OcpClient } from '../../../../../src/ports/ocp-client.ts';
+import type { SecretStore } from '../../../../../src/ports/storage.ts';
+import { buildReader } from '../../../../support/app/fake-reader.ts';
+import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../../support/app/idle-engine.ts';
+import { PAYMENTS_CLUSTER, REPLICA_CLUSTER, REPLICA_SPEC } from '../../../../support/domain/clusters.ts';
+import { MOVE_OUT_REQUESTED, PROXY } from '../../../../support/domain/proxies.ts';
+import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
 import {
   appendToRequest,
   atMinute,
   buildClusterSpec,
   PAYMENTS,
   REPLICA,
-} from '../../../support/domain/requests.ts';
+} from '../../../../support/domain/requests.ts';
 
 interface Start {
   readonly history: RequestBuilder;
