@@ -18,7 +18,7 @@ const GRACE_MS = 15_000;
  * What the watchdog needs to know about a migration. Unlike a {@link ClusterObservation}, which describes one moment,
  * it tells what this process has seen over time. Times are ISO 8601.
  */
-export interface WatchdogObservation {
+export interface WatchTimes {
   readonly locations?: ClusterLocations | undefined;
   /** Since when {@link isWatched} has held, or when the migration was last seen stalled. */
   readonly watchedSince?: string | undefined;
@@ -52,7 +52,7 @@ export function isUnderControl(
  */
 export function findIdleSince(
   migration: Migration,
-  { locations, watchedSince, underControlAt }: WatchdogObservation,
+  { locations, watchedSince, underControlAt }: WatchTimes,
   now: Date,
 ): string | undefined {
   if (watchedSince === undefined || !isWatched(migration, locations)) return undefined;

@@ -1,14 +1,14 @@
 /** The inputs of the status besides the request's events. The engine collects them from its caches. */
 import type { Task } from '../cluster/task.ts';
 import type { Failure } from '../failure/failure.ts';
-import type { WatchdogObservation } from '../migration/watchdog.ts';
+import type { WatchTimes } from '../migration/watchdog.ts';
 import type { Calendar } from '../schedule/calendar.ts';
 
 /**
  * What the status knows about one migration besides its events. Unlike a `ClusterObservation`, it is not read
  * afresh, but taken from the engine's memory. After a restart, it is empty until the migration is observed again.
  */
-export interface MigrationObservation extends WatchdogObservation {
+export interface LastSeen extends WatchTimes {
   /** The name of the OCP outside the request that manages a cluster, by cluster key. */
   readonly thirdOcps?: Readonly<Record<string, string>> | undefined;
   /** The last stable state of each database, by cluster key. */
@@ -33,10 +33,10 @@ export interface MigrationObservation extends WatchdogObservation {
   readonly consoleTask?: (Task & { readonly ocp: string }) | undefined;
 }
 
-/** The {@link MigrationObservation} of each of a request's migrations, and what is known about the whole request. */
-export interface RequestObservations {
+/** The {@link LastSeen} of each of a request's migrations, and what is known about the whole request. */
+export interface RequestLastSeen {
   /** By migration index. */
-  readonly migrations?: readonly MigrationObservation[];
+  readonly migrations?: readonly LastSeen[];
   /** An internal error keeps the request from being reconciled, so the observations are not being updated. */
   readonly hasInternalError?: boolean;
   /** When each cluster was last checked, by key. An unchanged result leaves no event. */

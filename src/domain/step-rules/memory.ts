@@ -8,7 +8,7 @@ import type { Task } from '../cluster/task.ts';
 import type { ClusterLocations, Sighting } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { MigrationObservation } from '../status/last-seen.ts';
+import type { LastSeen } from '../status/last-seen.ts';
 import type { Timeouts } from './timeouts.ts';
 
 /** A condition, and since when it has held. */
@@ -27,15 +27,15 @@ export interface Delay {
 
 /**
  * What the engine keeps of its last observation between runs. These fields become part of the
- * {@link MigrationObservation} that the status shows.
+ * {@link LastSeen} that the status shows.
  */
-type LastObservation = Pick<
-  MigrationObservation,
+type RememberedFacts = Pick<
+  LastSeen,
   'thirdOcps' | 'databaseStates' | 'inconclusiveOcps' | 'missingClusters' | 'consoleTask'
 >;
 
 /** The last observation and the timers of one migration. Only the engine's `MemoryKeeper` changes them. */
-export interface MigrationMemory extends LastObservation {
+export interface MigrationMemory extends RememberedFacts {
   readonly locations?: ClusterLocations | undefined;
   readonly task?: Task | undefined;
   /** The migration as the engine last saw it. */
@@ -107,7 +107,7 @@ interface StatusTiming {
 }
 
 /** Converts a migration's memory into what its status is derived from. */
-export function toMigrationObservation(memory: MigrationMemory, timing: StatusTiming): MigrationObservation {
+export function toLastSeen(memory: MigrationMemory, timing: StatusTiming): LastSeen {
   const { surprises = [], watchedSince, underControlAt, delay } = memory;
 
   function toTimestamp(monotonicTime: number): string {

@@ -76,7 +76,7 @@ export function toMoveOutParams(
 }
 
 /** Builds the event that records a cluster's current backup strategies; `undefined` if they have not changed. */
-export function describeStrategyChange(
+export function toStrategyChangeEvent(
   { history }: Migration,
   clusterSpec: ClusterSpec,
   report: BackupReport,
@@ -128,7 +128,7 @@ export function isRejectionCredible(
  *
  * @param entries The cluster list of its OCP, or none if that is unreadable.
  */
-export function describeRejectedOperation(
+export function toRejectedOperationEvent(
   { request, migration }: StepContext,
   { intent: { cluster, role }, failure }: Rejection,
   entries: readonly ClusterSummary[],

@@ -24,7 +24,7 @@ export function getProxyGroup({ request: { migrations, spec }, index }: StepCont
 /**
  * Builds the event for the group's OBProxies that have left the source; `undefined` if there is nothing new to record.
  */
-export function describeProxyDeparture(
+export function toProxyDepartureEvent(
   context: StepContext,
   namesInSource: readonly string[],
 ): MigrationEvent | undefined {
@@ -41,7 +41,7 @@ export function describeProxyDeparture(
 }
 
 /** Builds the event that asks a user to move these OBProxies out. */
-export function describeMoveOutRequest(context: StepContext, proxies: readonly string[]): MigrationEvent {
+export function toMoveOutRequestEvent(context: StepContext, proxies: readonly string[]): MigrationEvent {
   const { request, wallClock, calendar } = context;
   const { migrationIndexes } = getProxyGroup(context);
   return {
@@ -78,7 +78,7 @@ export function isBlockedByGroup({ stallReason, history }: Migration): boolean {
 }
 
 /** Builds the event that blocks or ends a migration whose OBProxies cannot move out because of the `obstacle`. */
-export function describeGroupObstacle(
+export function toGroupObstacleEvent(
   migration: Migration,
   obstacle: Migration,
   proxies: readonly string[],

@@ -6,7 +6,7 @@ import { findRelevantTask, type ObservedTask } from '../migration/location.ts';
 import { type Migration, mayHaveLeftSource, type TaskOperation } from '../migration/migration.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
 import { getClusterSpec } from '../request/request.ts';
-import type { MigrationObservation } from '../status/last-seen.ts';
+import type { LastSeen } from '../status/last-seen.ts';
 import type { StepContext } from './step-context.ts';
 
 /**
@@ -58,7 +58,7 @@ export function toObservedTask(
 export function findConsoleTask(
   { operation }: Migration,
   reports: readonly PresenceReport[],
-): MigrationObservation['consoleTask'] {
+): LastSeen['consoleTask'] {
   for (const { ocp, role, presence } of reports) {
     if (role === operation.intent?.role) continue;
     if ('task' in presence && presence.task.state === 'running') return { ...presence.task, ocp };

@@ -3,11 +3,11 @@
 import type { Task } from '../../domain/cluster/task.ts';
 import { getOcpName } from '../../domain/request/request.ts';
 import {
-  describeRejectedOperation,
   isRejectionCredible,
   needsConfirmation,
   type OperationIntent,
   type Rejection,
+  toRejectedOperationEvent,
 } from '../../domain/step-rules/operations.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { OcpReader } from '../observation/reader.ts';
@@ -56,7 +56,7 @@ export async function recordTask(attempt: Attempt, { id: taskId, clusterId }: Ta
 export async function recordRejection(attempt: Attempt, rejection: Rejection): Promise<StepResult> {
   const ocp = attempt.reader.from(getOcpName(attempt.request.spec, rejection.intent.role));
   const entries = (await ignoreUnknown(ocp.listClusters())) ?? [];
-  await attempt.storeResponse(...describeRejectedOperation(attempt.context, rejection, entries));
+  await attempt.storeResponse(...toRejectedOperationEvent(attempt.context, rejection, entries));
   return CONTINUE;
 }
 

@@ -9,7 +9,7 @@ import { decideAction } from '../../../src/domain/actions/decision.ts';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { LifecycleEvent } from '../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
-import type { MigrationObservation } from '../../../src/domain/status/last-seen.ts';
+import type { LastSeen } from '../../../src/domain/status/last-seen.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import { buildRequest } from '../../support/domain/request-builder.ts';
 import { atMinute, buildClusterSpec, GRACE } from '../../support/domain/requests.ts';
@@ -54,7 +54,7 @@ type Walk = typeof walks extends fc.Arbitrary<infer Value> ? Value : never;
 
 interface StatusSample {
   readonly request: MigrationRequest;
-  readonly observation: MigrationObservation;
+  readonly observation: LastSeen;
   readonly status: RequestStatus;
 }
 

@@ -30,11 +30,7 @@ import type { Migration } from '../../../src/domain/migration/migration.ts';
 import { getMigration, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import { applyEvent, foldRequest } from '../../../src/domain/request/request-fold.ts';
 import { HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
-import type {
-  MigrationObservation,
-  RequestObservations,
-  StatusContext,
-} from '../../../src/domain/status/last-seen.ts';
+import type { LastSeen, RequestLastSeen, StatusContext } from '../../../src/domain/status/last-seen.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import { atMinute, buildEvent, EXAMPLE_SPEC, GRACE, REQUEST_ID, UNRESTRICTED_SCHEDULE } from './requests.ts';
@@ -70,7 +66,7 @@ export class RequestBuilder {
   readonly spec: RequestSpec;
   readonly events: RequestEvent[] = [];
   /** What the engine has seen in the OCPs, but keeps only in memory. */
-  observations: RequestObservations = {};
+  observations: RequestLastSeen = {};
   readonly #eventIntervalMs: number;
   #timeMs: number;
   #index = 0;
@@ -303,14 +299,14 @@ export class RequestBuilder {
   // What Moveout sees.
 
   /** Sets the latest observation of the current migration. */
-  observe(observation: MigrationObservation): this {
+  observe(observation: LastSeen): this {
     const migrations = this.spec.migrations.map((_, index) =>
       index === this.#index ? observation : (this.observations.migrations?.[index] ?? {}),
     );
     return this.observeRequest({ migrations });
   }
 
-  observeRequest(observations: RequestObservations): this {
+  observeRequest(observations: RequestLastSeen): this {
     this.observations = { ...this.observations, ...observations };
     return this;
   }

@@ -3,7 +3,7 @@
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import type { RequestEvent, RequestSpec } from '../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
-import type { RequestObservations } from '../../../src/domain/status/last-seen.ts';
+import type { RequestLastSeen } from '../../../src/domain/status/last-seen.ts';
 import type { RequestView } from '../../../src/slack/text/view-context.ts';
 import { EXAMPLE_SPEC } from '../domain/requests.ts';
 import { ExampleBuilder } from './example-builder.ts';
@@ -60,7 +60,7 @@ export interface ExampleRequest {
   readonly title: string;
   readonly events: readonly RequestEvent[];
   readonly request: MigrationRequest;
-  readonly observations: RequestObservations;
+  readonly observations: RequestLastSeen;
   readonly view: RequestView;
 }
 

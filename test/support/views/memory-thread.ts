@@ -3,7 +3,7 @@
 import type { RequestEvent } from '../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { foldRequest } from '../../../src/domain/request/request-fold.ts';
-import type { RequestObservations } from '../../../src/domain/status/last-seen.ts';
+import type { RequestLastSeen } from '../../../src/domain/status/last-seen.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { type Cursor, cursorSchema } from '../../../src/ports/storage.ts';
 import type { EditResult, Thread } from '../../../src/slack/publisher/thread.ts';
@@ -25,7 +25,7 @@ const USER_NAMES = new Map([
 /** The events and observations of a request at one time. */
 interface RequestSnapshot {
   readonly events: readonly RequestEvent[];
-  readonly observations: RequestObservations;
+  readonly observations: RequestLastSeen;
   readonly now: string;
 }
 

@@ -13,7 +13,7 @@ import { CONTINUE, requeueAfter, type StepResult } from '../step-result.ts';
 import { deliverCredentials } from './credential-delivery.ts';
 import { observeHosts } from './host-deletion.ts';
 import { checkMoveOut } from './move-out.ts';
-import { runPreparationChecks } from './preparation.ts';
+import { runPreflightAndPrecheck } from './preparation.ts';
 import { checkProxyGroup } from './proxy-move-out.ts';
 import { checkTakeover } from './takeover.ts';
 
@@ -63,7 +63,7 @@ export async function watchStall(attempt: Attempt): Promise<StepResult> {
   if (recheckTimerStartedAt === undefined) memory.startRecheckTimer();
   if (monotonicMs - (recheckTimerStartedAt ?? monotonicMs) < blockedRecheckMs) return keepWaiting;
 
-  const checks = await ignoreUnknown(runPreparationChecks(attempt, migration));
+  const checks = await ignoreUnknown(runPreflightAndPrecheck(attempt, migration));
   if (checks?.kind === 'passed') return endStall(attempt);
 
   // The same blocker is not reported twice. But a failed login is always recorded, because that stops these checks.

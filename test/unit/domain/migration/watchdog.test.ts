@@ -3,11 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { EMPTY_HISTORY, type MigrationHistory } from '../../../../src/domain/migration/history.ts';
 import type { ClusterObservation } from '../../../../src/domain/migration/location.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
-import {
-  findIdleSince,
-  isUnderControl,
-  type WatchdogObservation,
-} from '../../../../src/domain/migration/watchdog.ts';
+import { findIdleSince, isUnderControl, type WatchTimes } from '../../../../src/domain/migration/watchdog.ts';
 import {
   buildLocations,
   buildObservedTask,
@@ -103,7 +99,7 @@ interface IdleCase {
   readonly title: string;
   readonly migration: Migration;
   /** What this process has seen. `watchedSince` is its first look at the migration. */
-  readonly seen: WatchdogObservation;
+  readonly seen: WatchTimes;
   /** The time that the alert names; `undefined` if there is no alert. */
   readonly idleSince: string | undefined;
 }

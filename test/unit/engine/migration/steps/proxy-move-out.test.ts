@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ProxySpec } from '../../../../../src/domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../../../../src/domain/events/events.ts';
-import { describeMoveOutRequest } from '../../../../../src/domain/step-rules/proxies.ts';
+import { toMoveOutRequestEvent } from '../../../../../src/domain/step-rules/proxies.ts';
 import { buildCalendar } from '../../../../support/domain/calendars.ts';
 import { managing } from '../../../../support/domain/ocp-states.ts';
 import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY } from '../../../../support/domain/proxies.ts';
@@ -53,7 +53,7 @@ describe('the request for a move-out, at 10:30,', () => {
   async function describeRequest({ request }: RequestBuilder) {
     const { context } = await runPasses({ given: JUST_APPROVED });
     const calendar = buildCalendar({ offPeak: 'Mon-Sun 10:00-15:00' });
-    return describeMoveOutRequest({ ...context, request, calendar }, [PROXY.name]);
+    return toMoveOutRequestEvent({ ...context, request, calendar }, [PROXY.name]);
   }
 
   it('guesses 15 minutes for each cluster of its own group', async () => {
