@@ -13,36 +13,33 @@ import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { OcpReader } from '../observation/reader.ts';
 import { ignoreUnknown } from '../observation/unknown-fact.ts';
 import type { Attempt } from './attempt.ts';
-import { sendOnce } from './calls.ts';
+import { type CallResult, sendOnce } from './calls.ts';
 import { observeClusters } from './cluster-observer.ts';
 import { CONTINUE, type StepResult } from './step-result.ts';
 
-/** What has become of a move-out or a takeover. A rejection that Moveout cannot believe yet counts as `unknown`. */
-type OperationResponse =
-  | { readonly kind: 'accepted'; readonly task: Task }
-  | Rejection
-  | { readonly kind: 'not-sent' | 'unknown' };
-
-/** Stores the intent of a move-out or a takeover, and makes the call. The caller records the response. */
+/**
+ * Stores the intent of a move-out or a takeover, and makes the call. The caller records the response. A rejection that
+ * Moveout cannot believe yet counts as `unknown`.
+ */
 export async function sendOperation(
   attempt: Attempt,
   intent: OperationIntent,
   call: (client: OcpClient) => Promise<Task>,
-): Promise<OperationResponse> {
+): Promise<CallResult<Task>> {
   const { memory } = attempt;
   const operation = intent.operation;
   const ocpName = getOcpName(attempt.request.spec, operation.role);
 
   memory.noteNewOperation();
   const result = await sendOnce(attempt, { ocpName, intent, deferral: { type: 'operation-deferred' }, call });
-  if (result.outcome === 'accepted') return { kind: 'accepted', task: result.value };
-  if (result.outcome !== 'rejected') return { kind: result.outcome };
+  if (result.outcome !== 'rejected') return result;
 
   // OCP may only have rejected a gateway's duplicate of the call, so its lists must confirm that nothing has started.
   if (needsConfirmation(operation, result.failure)) memory.doubtRejection(result.failure);
   const rejection: Rejection = { kind: 'rejected', intent: operation, failure: result.failure };
   const { observation } = await observeClusters(attempt);
-  return isRejectionCredible(attempt.context, observation, rejection) ? rejection : { kind: 'unknown' };
+  if (isRejectionCredible(attempt.context, observation, rejection)) return result;
+  return { outcome: 'unknown', failure: result.failure };
 }
 
 /** Records the task with which OCP has accepted an operation. The next steps poll it. */

@@ -25,14 +25,14 @@ export async function takeOver(attempt: Attempt, step: OperationStep): Promise<S
   const { params, lastTaskId } = check;
   const intent: OperationIntent = { type: 'operation-intended', operation, lastTaskId };
   const response = await sendOperation(attempt, intent, (client) => client.takeOver(params));
-  if (response.kind === 'accepted') return recordTask(attempt, response.task);
-  if (response.kind !== 'rejected') return CONTINUE;
+  if (response.outcome === 'accepted') return recordTask(attempt, response.value);
+  if (response.outcome !== 'rejected') return CONTINUE;
 
   // If a wrong password or SSH credential was to blame, it is deleted first, so that it is not tried again.
   const { id, spec } = attempt.request;
   const sent = toSentSecrets(operation.cluster, getOcpName(spec, operation.role), params);
   await attempt.perform(({ secretStore }) => deleteRejectedSecret(secretStore, id, sent, response.failure));
-  return recordRejection(attempt, response);
+  return recordRejection(attempt, { kind: 'rejected', intent: operation, failure: response.failure });
 }
 
 /**
