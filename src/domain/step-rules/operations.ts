@@ -112,15 +112,20 @@ export function isRejectionCredible(
   observation: DetailedObservation,
   { intent, failure }: Rejection,
 ): boolean {
-  const ocpName = getResponsibleOcp(context);
-  const isOcpDown = observation.reports.some(
-    (report) => report.ocp === ocpName && isUnresponsive(report.presence),
-  );
-  if (isOcpDown) return !needsConfirmation(intent, failure);
+  if (isResponsibleOcpDown(context, observation)) return !needsConfirmation(intent, failure);
 
-  // Only an OCP that has no new task, and whose list clearly shows no change, has certainly not started it.
-  const isListConclusive = observation.isListed !== undefined;
-  return observation.task === undefined && isListConclusive && !isOperationDone(intent, observation);
+  // A new task shows that OCP has started the operation after all.
+  if (observation.task !== undefined) return false;
+
+  // An inconclusive list cannot show that nothing has changed.
+  if (observation.isListed === undefined) return false;
+
+  return !isOperationDone(intent, observation);
+}
+
+function isResponsibleOcpDown(context: StepContext, { reports }: DetailedObservation): boolean {
+  const ocpName = getResponsibleOcp(context);
+  return reports.some(({ ocp, presence }) => ocp === ocpName && isUnresponsive(presence));
 }
 
 /**
