@@ -133,7 +133,7 @@ function isResponsibleOcpDown(context: StepContext, { reports }: DetailedObserva
  *
  * @param entries The cluster list of its OCP, or none if that is unreadable.
  */
-export function toRejectedOperationEvent(
+export function toRejectionEvents(
   { request, migration }: StepContext,
   { intent: { cluster, role }, failure }: Rejection,
   entries: readonly ClusterSummary[],

@@ -7,7 +7,7 @@ import {
   needsConfirmation,
   type OperationIntent,
   type Rejection,
-  toRejectedOperationEvent,
+  toRejectionEvents,
 } from '../../domain/step-rules/operations.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { OcpReader } from '../observation/reader.ts';
@@ -53,7 +53,7 @@ export async function recordTask(attempt: Attempt, { id: taskId, clusterId }: Ta
 export async function recordRejection(attempt: Attempt, rejection: Rejection): Promise<StepResult> {
   const ocp = attempt.reader.from(getOcpName(attempt.request.spec, rejection.intent.role));
   const entries = (await ignoreUnknown(ocp.listClusters())) ?? [];
-  await attempt.storeResponse(...toRejectedOperationEvent(attempt.context, rejection, entries));
+  await attempt.storeResponse(...toRejectionEvents(attempt.context, rejection, entries));
   return CONTINUE;
 }
 
