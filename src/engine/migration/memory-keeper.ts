@@ -32,7 +32,8 @@ export class MemoryKeeper {
 
     // A new step has begun, so the previous one's timers are obsolete.
     if (previousHistory?.stepStartSeq !== migration.history.stepStartSeq) {
-      this.noteProgress();
+      this.endDelay();
+      this.forgetWaitBeforeRestart();
       this.#set({ recheckTimerStartedAt: undefined, dueAt: undefined });
     }
 
@@ -93,9 +94,9 @@ export class MemoryKeeper {
     this.#set({ backoff: extendBackoff(this.#getContext(), failure, retryAfterMs) });
   }
 
-  /** Neither a delay nor the time that an earlier process had spent at this step counts toward a stall anymore. */
-  noteProgress(): void {
-    this.#set({ delay: undefined, waitBeforeRestartMs: 0 });
+  /** After progress, the time that an earlier process had spent at this step no longer counts toward a stall. */
+  forgetWaitBeforeRestart(): void {
+    this.#set({ waitBeforeRestartMs: 0 });
   }
 
   observeAgainIn(waitMs: number): void {

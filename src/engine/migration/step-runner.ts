@@ -11,7 +11,7 @@ import type { DetailedObservation } from '../../domain/step-rules/detailed-obser
 import { findStartTime, type Lane } from '../../domain/step-rules/turns.ts';
 import { tryRead } from '../observation/unknown-fact.ts';
 import type { Attempt } from './attempt.ts';
-import { retryOrStall, retryShortly, unlessBackingOff } from './delays.ts';
+import { noteDelay, retryOrStall, retryShortly, unlessBackingOff } from './delays.ts';
 import { chooseStep } from './next-step.ts';
 import { recordRejection } from './operation-sender.ts';
 import { CONTINUE, requeueAfter, type StepResult } from './step-result.ts';
@@ -39,7 +39,13 @@ export async function takeNextStep(attempt: Attempt, lane: Lane): Promise<StepRe
 
   // A wait or a delay can outlast a change to the request, so no obsolete step may begin one.
   await attempt.assertCurrent();
-  return run.kind === 'known' ? run.value : retryOrStall(attempt, run.failure);
+  const result = run.kind === 'known' ? run.value : await retryOrStall(attempt, run.failure);
+  if (result.kind === 'continue') return result;
+
+  // All lanes share the memory, so only a wait in the migration's own lane may end its delay.
+  if (result.delay === undefined) attempt.memory.endDelay();
+  else noteDelay(attempt, result.delay);
+  return result;
 }
 
 /** Chooses a step, and runs it. The numbers give the order for a migration of `payments` from OCP hz to OCP sh. */
@@ -105,18 +111,13 @@ async function poll(attempt: Attempt, { hosts }: DetailedObservation): Promise<S
   const { memory } = attempt;
   const { timeouts } = attempt.engine;
 
-  // Users already see a stall, so no delay is kept.
-  if (attempt.migration.stallReason !== undefined) {
-    memory.endDelay();
-    return watchStall(attempt);
-  }
+  if (attempt.migration.stallReason !== undefined) return watchStall(attempt);
 
   // The wait for the hosts' deletion has a time limit of its own, and counts as a delay only if they cannot be read.
   if (hosts?.failure !== undefined) return retryShortly(attempt, hosts.failure);
-  memory.endDelay();
   if (hosts !== undefined) return requeueAfter(timeouts.retryDelayMs);
 
   // Otherwise OCP's task is running.
-  memory.noteProgress();
+  memory.forgetWaitBeforeRestart();
   return requeueAfter(timeouts.taskPollMs);
 }

@@ -34,8 +34,7 @@ export async function restoreBackupStrategies(
   attempt: Attempt,
   observation: DetailedObservation,
 ): Promise<StepResult> {
-  const { engine, request, reportFailure } = attempt;
-  const secrets = await requireFact(loadRequestSecrets(engine.secretStore, request.id), reportFailure);
+  const secrets = await loadBackupSecrets(attempt);
   const observe = () => observeStrategies(attempt, observation, secrets);
   const strategies = await observe();
   const hasGivenUp = attempt.migration.stallReason === 'backups-failed';
@@ -67,6 +66,15 @@ export async function restoreBackupStrategies(
   if (missingBackups.length === 0) await attempt.store({ type: 'backups-recreated' });
   else await attempt.store({ type: 'stalled', reason: 'backups-failed', missingBackups, locations });
   return CONTINUE;
+}
+
+/**
+ * Loads the secrets, which hold the saved strategies. The step goes on without any other read that fails.
+ *
+ * @throws {UnknownFactError} If they cannot be read.
+ */
+export function loadBackupSecrets({ engine, request, reportFailure }: Attempt): Promise<RequestSecrets> {
+  return requireFact(loadRequestSecrets(engine.secretStore, request.id), reportFailure);
 }
 
 /** Sends the strategies one by one. They share one report from OCP, because that costs a call for every tenant. */

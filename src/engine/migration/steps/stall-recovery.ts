@@ -2,6 +2,7 @@
 
 import { omit } from 'es-toolkit';
 import { isFailedLogin } from '../../../domain/failure/failure.ts';
+import { requireTaskOperation } from '../../../domain/migration/migration.ts';
 import { decideNextStep } from '../../../domain/migration/state-machine.ts';
 import type { DetailedObservation } from '../../../domain/step-rules/detailed-observation.ts';
 import { canRecheck, isSameBlocker } from '../../../domain/step-rules/preconditions.ts';
@@ -10,12 +11,14 @@ import { ignoreUnknown } from '../../observation/unknown-fact.ts';
 import type { Attempt } from '../attempt.ts';
 import { endStall, stall } from '../delays.ts';
 import { CONTINUE, requeueAfter, type StepResult } from '../step-result.ts';
+import { loadBackupSecrets } from './backup-restoration.ts';
 import { deliverCredentials } from './credential-delivery.ts';
 import { observeHosts } from './host-deletion.ts';
 import { checkMoveOut } from './move-out.ts';
 import { runPreflightAndPrecheck } from './preparation.ts';
 import { checkProxyGroup } from './proxy-move-out.ts';
 import { checkTakeover } from './takeover.ts';
+import { fetchTaskToRecover } from './task-recovery.ts';
 
 /**
  * Ends a stall that an outage has caused, once the step that failed works again. The cluster lists may be readable
@@ -32,17 +35,38 @@ export async function continueAfterOutage(
   const { hosts } = await observeHosts(attempt, unstalled, observation);
   const step = decideNextStep(unstalled, { ...observation, hosts });
 
-  // Run that step's own check. Any result will do, because only an outage makes it throw.
-  if (step.kind === 'takeover') await checkTakeover(attempt, step.intent);
-  if (step.kind === 'move-out') {
-    const check = await checkMoveOut(attempt, step.intent);
-    if (check.kind === 'proxy-wait') await checkProxyGroup(attempt, check.proxies);
+  // A step's case must repeat every read whose failure the step does not catch, and only then end the stall. Otherwise
+  // the stall ends at once, and returns with a new alert every few minutes. Any result will do, because only an outage
+  // makes a read throw.
+  switch (step.kind) {
+    case 'move-out': {
+      const check = await checkMoveOut(attempt, step.intent);
+      if (check.kind === 'proxy-wait') await checkProxyGroup(attempt, check.proxies);
 
-    // The outage may have been Slack's. No read shows whether Slack works again, so the delivery itself is tried.
-    const isDue = check.kind === 'passed' && attempt.migration.history.startedAt !== undefined;
-    if (isDue && (await deliverCredentials(attempt, check.checkedClusters)) === 'stalled') return CONTINUE;
+      // The outage may have been Slack's. No read shows whether Slack works again, so the delivery itself is tried.
+      const isDue = check.kind === 'passed' && attempt.migration.history.startedAt !== undefined;
+      if (isDue && (await deliverCredentials(attempt, check.checkedClusters)) === 'stalled') return CONTINUE;
+      return endStall(attempt);
+    }
+    case 'takeover':
+      await checkTakeover(attempt, step.intent);
+      return endStall(attempt);
+    case 'recreate-backups':
+      await loadBackupSecrets(attempt);
+      return endStall(attempt);
+    case 'recover-task':
+      await fetchTaskToRecover(attempt, requireTaskOperation(attempt.migration));
+      return endStall(attempt);
+
+    // These need no read beyond the observation from which they were chosen.
+    case 'delete-hosts':
+    case 'report-failed-task':
+    case 'store':
+    case 'wait':
+    case 'retry':
+    case 'end-outage':
+      return endStall(attempt);
   }
-  return endStall(attempt);
 }
 
 /** Polls a stalled or blocked migration slowly, and lets a blocked one continue once nothing is in its way. */

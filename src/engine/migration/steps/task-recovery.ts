@@ -66,9 +66,7 @@ async function checkRecovery(
   attempt: Attempt,
   operation: TaskOperation,
 ): Promise<CheckedRecovery | FailedCheck | { readonly kind: 'task-not-shown' }> {
-  const task =
-    (await fetchOperationTask(attempt.reader, attempt.context, operation)) ??
-    (await fetchListedTask(attempt, operation));
+  const task = await fetchTaskToRecover(attempt, operation);
   if (task === undefined) return { kind: 'task-not-shown' };
   const action = chooseRecoveryCall(task, operation);
 
@@ -105,6 +103,19 @@ async function sendRecoveryCall(
 /** Builds a stall on a task that is still failed, with the task's details from the last stall. */
 function toRepeatedStall({ history }: Migration, failure: Failure): MigrationEvent {
   return { type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task };
+}
+
+/**
+ * Reads the failed task; `undefined` if OCP does not show it.
+ *
+ * @throws {UnknownFactError} If OCP does not respond.
+ */
+export async function fetchTaskToRecover(
+  attempt: Attempt,
+  operation: TaskOperation,
+): Promise<Task | undefined> {
+  const task = await fetchOperationTask(attempt.reader, attempt.context, operation);
+  return task ?? fetchListedTask(attempt, operation);
 }
 
 /**
