@@ -83,17 +83,18 @@ async function fetchCause(attempt: Attempt, operation: TaskOperation, subtask: S
   return { detail, kind, certainty: 'probable' };
 }
 
-/** Reads the last error in a subtask's log. That may quote the cluster's passwords, so the client gets them to mask. */
+/** Reads the last error in a subtask's log. That may quote a password, so the client masks all of the request's. */
 async function fetchLoggedFailure(
   { engine, request, reader, reportFailure }: Attempt,
   { intent, id }: TaskOperation,
   subtask: Subtask,
 ): Promise<Failure | undefined> {
   const stored = await requireFact(loadRequestSecrets(engine.secretStore, request.id), reportFailure);
-  const passwords = [stored['root@sys']?.[intent.cluster], stored['proxyro@sys']?.[intent.cluster]];
-  const knownPasswords = passwords.filter((password) => password !== undefined);
+  const passwords = [stored['root@sys'], stored['proxyro@sys']].flatMap((byCluster) =>
+    Object.values(byCluster ?? {}),
+  );
   const ocp = reader.from(getOcpName(request.spec, intent.role));
-  return ocp.fetchSubtaskFailure(id, subtask.id, knownPasswords);
+  return ocp.fetchSubtaskFailure(id, subtask.id, passwords);
 }
 
 export function listFailedSubtasks({ subtasks }: Task): Subtask[] {

@@ -1,11 +1,12 @@
 /** A click observes the OCPs too, and may see `payments` back in hz just before sh is to take it over. */
 import { describe, expect, it, vi } from 'vitest';
+import type { TakeoverParams } from '../../../../../src/domain/observation/precheck.ts';
 import { reconcileMigrations } from '../../../../../src/engine/migration/reconciler.ts';
 import { handleAction } from '../../../../../src/engine/request/action-handler.ts';
 import { addSecrets } from '../../../../../src/engine/secrets/request-secrets.ts';
 import { buildReader } from '../../../../support/app/fake-reader.ts';
 import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../../support/app/idle-engine.ts';
-import { PAYMENTS_CLUSTER } from '../../../../support/domain/clusters.ts';
+import { PAYMENTS_CLUSTER, PAYMENTS_HOST } from '../../../../support/domain/clusters.ts';
 import { UNREACHABLE_OCP } from '../../../../support/domain/ocp-states.ts';
 import { buildRequest } from '../../../../support/domain/request-builder.ts';
 import { GRACE, PAYMENTS } from '../../../../support/domain/requests.ts';
@@ -25,22 +26,22 @@ describe.each([
     await addSecrets(engine.secretStore, id, { 'root@sys': { [PAYMENTS]: 'root' } });
     const target = {
       ...buildReader({}).from('sh'),
-      precheckTakeover: async () => ({
+      precheckTakeover: async ({ address }: TakeoverParams) => ({
         valid: true,
         objections: [],
         unknownHosts: [],
-        cluster: PAYMENTS_CLUSTER,
+        cluster: address === PAYMENTS_HOST.address ? PAYMENTS_CLUSTER : undefined,
       }),
       takeOver: vi.fn(failWith(OCP_TIMEOUT_ERROR)),
     };
 
     // Only the click gets an answer from hz, which is unreachable afterward. Its button is outdated, so it is denied.
-    async function clickAndRespond() {
+    async function clickAndRespond(params: TakeoverParams) {
       Object.assign(sh, target);
       Object.assign(hz, buildReader({ hz: seen }).from('hz'));
       await handleAction(engine, id, GRACE, { kind: 'roll-back', versionToken: '' });
       Object.assign(hz, buildReader({ hz: UNREACHABLE_OCP }).from('hz'));
-      return target[during]();
+      return target[during](params);
     }
     Object.assign(hz, buildReader({ hz: before }).from('hz'));
     Object.assign(sh, target, { [during]: clickAndRespond });
