@@ -55,6 +55,19 @@ describe('a running Moveout', () => {
     expect(denial).toBeUndefined();
   });
 
+  it('stops its scheduler before it waits for Slack to disconnect', async () => {
+    const options = await prepareApp();
+    const { context } = await startMoveout(options);
+
+    const shutdown = runShutdownHooks(options.shutdownHooks, options.log);
+    // The next tick follows the pending promise callbacks, but precedes any response from the network.
+    await new Promise((resolve) => process.nextTick(resolve));
+    const wasStopped = context.scheduler.isStopped();
+    await shutdown;
+
+    expect(wasStopped).toBe(true);
+  });
+
   it('gets its time zone and password command from the settings, and has a monotonic clock', async (testContext) => {
     skipWithout(testContext, 'executable scripts');
     const program = `${await createTempDir()}/password`;

@@ -107,6 +107,15 @@ export async function startChaosHarness(
       await leader.exited;
       leader = await replaceLeader(leader);
     },
+    /** Sends the leader SIGTERM, and resolves once its shutdown has begun. */
+    async beginShutdown() {
+      leader.kill('SIGTERM');
+      await leader.waitForOutput(/"message":"stopping"/);
+    },
+    waitForExit: () => leader.exited,
+    async restart() {
+      leader = await replaceLeader(leader);
+    },
     /** Suspends the leader until it has a successor, and checks that it exits when it resumes. */
     async suspendLeader() {
       const suspended = leader;

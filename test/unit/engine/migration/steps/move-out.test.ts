@@ -56,7 +56,7 @@ function createHealthyClient(client: OcpClient, { migration }: RequestBuilder): 
       const cluster = clusters.find(({ hosts }) => hosts.some((host) => host.address === address));
       return { valid: true, objections: [], unknownHosts: [], cluster };
     },
-    exportCredentials: async () => ({ name: 'a.zip', bytes: new Uint8Array() }),
+    exportCredentials: async ({ name }) => ({ name: `${name}.zip`, bytes: new Uint8Array() }),
     formatImportInstructions: async () => '',
   };
 }
@@ -140,6 +140,7 @@ function storeLastEventOf({ events }: RequestBuilder): Intervention {
 
 const CANCELLATION = storeLastEventOf(buildRequest().approve().cancel());
 const PAUSE = storeLastEventOf(buildRequest().approve().pause());
+const SHUTDOWN: Intervention = ({ scheduler }) => scheduler.isStopped.mockReturnValue(true);
 
 const buildStarted = () =>
   buildRequest()
@@ -183,6 +184,7 @@ describe.each<Start & { title: string }>([
   it.each<{ change: string; intervene: Intervention }>([
     { change: 'a cancellation', intervene: CANCELLATION },
     { change: 'a pause', intervene: PAUSE },
+    { change: 'a shutdown', intervene: SHUTDOWN },
     { change: 'the start of a freeze', intervene: ({ clock }) => (clock.now = () => atMinute(22)) },
     {
       change: 'a doubt about an earlier cluster',
@@ -228,6 +230,12 @@ describe('a move-out', () => {
     const { events } = await runMoveOut(approved, 'hz exportCredentials', PAUSE);
 
     expect(events.slice(-2)).toMatchObject([{ type: 'paused' }, { type: 'credentials-delivered' }]);
+  });
+
+  it('records a delivery during which the shutdown began', async () => {
+    const { events } = await runMoveOut(approved, 'hz exportCredentials', SHUTDOWN);
+
+    expect(events.at(-1)).toMatchObject({ type: 'credentials-delivered' });
   });
 
   it('is not delayed by a read that fails after a pause', async () => {

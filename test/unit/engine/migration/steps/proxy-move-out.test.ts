@@ -3,19 +3,24 @@ import { describe, expect, it } from 'vitest';
 import type { ProxySpec } from '../../../../../src/domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../../../../src/domain/events/events.ts';
 import { toMoveOutRequestEvent } from '../../../../../src/domain/step-rules/proxies.ts';
+import { createIdleEngine } from '../../../../support/app/idle-engine.ts';
 import { buildCalendar } from '../../../../support/domain/calendars.ts';
 import { managing } from '../../../../support/domain/ocp-states.ts';
 import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY } from '../../../../support/domain/proxies.ts';
 import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
 import { CARDS, isoAtMinute, PAYMENTS, THREE_MIGRATIONS } from '../../../../support/domain/requests.ts';
+import { READS_AGAIN } from '../effects.ts';
 import { JUST_APPROVED, NEXT_PASS, type StepSituation, withEvents } from '../situations.ts';
 import { runPasses, testSteps } from '../step-cases.ts';
+import { StepRunner } from '../step-runner.ts';
 
 const WEB_PROXY: ProxySpec = { ...PROXY, name: 'web', servers: [{ ip: '10.0.7.1', sqlPort: 2883 }] };
 
 function withListedProxies(...proxies: ProxySpec[]): StepSituation {
   return { spec: { proxies: [PROXY, WEB_PROXY] }, hz: { ...managing(), overrides: { proxies } } };
 }
+
+const SLOW_PRECHECK: StepSituation = { ...withListedProxies(PROXY, WEB_PROXY), readSeconds: 60 };
 
 describe('a migration whose OBProxies move first', () => {
   testSteps([
@@ -40,7 +45,35 @@ describe('a migration whose OBProxies move first', () => {
       given: withEvents(withListedProxies(), { ...MOVE_OUT_REQUESTED, proxies: ['odp', 'web'] }),
       effects: ['proxies-left'],
     },
+    {
+      title: 'reads again after a slow precheck, and then asks',
+      given: SLOW_PRECHECK,
+      effects: [READS_AGAIN, 'proxy-move-out-requested'],
+    },
+    {
+      title: 'does not ask if the cluster has become busy during a slow precheck',
+      given: {
+        ...SLOW_PRECHECK,
+        onNewReads: { hz: { ...SLOW_PRECHECK.hz, ...managing({ status: 'OPERATING' }) } },
+      },
+      effects: [READS_AGAIN, { type: 'stalled', reason: 'blocked' }],
+    },
+    {
+      title: 'does not ask for one that has left during a slow precheck',
+      given: { ...SLOW_PRECHECK, onNewReads: withListedProxies(PROXY) },
+      effects: [READS_AGAIN],
+    },
   ]);
+
+  it('does not ask if the shutdown begins during the precheck', async () => {
+    const { engine, scheduler } = await createIdleEngine();
+    const runner = new StepRunner(engine);
+    scheduler.isStopped.mockImplementation(() => runner.precheck.mock.calls.length > 0);
+
+    await runner.runPass(withListedProxies(PROXY, WEB_PROXY));
+
+    expect(runner.effects).toEqual([]);
+  });
 });
 
 describe('the request for a move-out, at 10:30,', () => {

@@ -1,0 +1,63 @@
+/** Stops the built bot with a real signal, just before a migration would start. */
+import { readdir, readFile } from 'node:fs/promises';
+import { IncomingMessage, Server } from 'node:http';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { submitMigrationForm } from '../../support/app/app-harness.ts';
+import { startChaosHarness } from '../../support/process/chaos-harness.ts';
+import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import { UserDriver } from '../../support/slack/user-driver.ts';
+
+/** Holds the next precheck that reaches a simulator, and then resolves to a function that releases it. */
+function holdNextPrecheck(): Promise<() => void> {
+  const { emit } = Server.prototype;
+  const spy = vi.spyOn(Server.prototype, 'emit');
+  onTestFinished(() => spy.mockRestore());
+
+  return new Promise((resolve) => {
+    spy.mockImplementation(function (this: Server, ...args: unknown[]) {
+      const release = (): boolean => Reflect.apply(emit, this, args);
+      const [, request] = args;
+      const isPrecheck = request instanceof IncomingMessage && request.url?.endsWith('/takeOverPreCheck');
+      if (!isPrecheck) return release();
+
+      spy.mockRestore();
+      resolve(release);
+      return true;
+    });
+  });
+}
+
+async function readActiveEvents(dataDir: string): Promise<string> {
+  const directory = join(dataDir, 'active');
+  const names = await readdir(directory);
+  return (await Promise.all(names.map((name) => readFile(join(directory, name), 'utf8')))).join();
+}
+
+it('starts no migration after SIGTERM during its precheck, and migrates once after the restart', async () => {
+  const harness = await startChaosHarness(2, { hasShortWaits: true });
+  onTestFinished(harness.close);
+  const { slack, hz, sh, dataDir } = harness;
+  const [ada, grace] = [new UserDriver(slack.url, 'U0ADA'), new UserDriver(slack.url, 'U0GRACE')];
+  await ada.runCommand('/moveout c1');
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(ada, 'approve', 'c1');
+
+  const heldPrecheck = holdNextPrecheck();
+  await clickCardAction(grace, card, 'approve');
+  const releasePrecheck = await heldPrecheck;
+  await harness.beginShutdown();
+  releasePrecheck();
+  await harness.waitForExit();
+
+  const events = await readActiveEvents(dataDir);
+  expect(events).toContain('"approved"');
+  expect(events).not.toContain('"started"');
+  expect(hz.state().tasks).toEqual([]);
+
+  await harness.restart();
+
+  await waitForCardAction(ada, 'summary', card);
+  expect(hz.state().tasks).toHaveLength(1);
+  expect(sh.state().tasks).toHaveLength(1);
+});
