@@ -14,7 +14,7 @@ import { CONTINUE, requeueAfter, type StepResult } from '../step-result.ts';
 import { loadBackupSecrets } from './backup-restoration.ts';
 import { deliverCredentials } from './credential-delivery.ts';
 import { observeHosts } from './host-deletion.ts';
-import { checkMoveOut } from './move-out.ts';
+import { checkObstaclesAndFetchFacts } from './move-out.ts';
 import { runPreflightAndPrecheck } from './preparation.ts';
 import { checkProxyGroup } from './proxy-move-out.ts';
 import { checkTakeover } from './takeover.ts';
@@ -40,7 +40,7 @@ export async function continueAfterOutage(
   // makes a read throw.
   switch (step.kind) {
     case 'move-out': {
-      const check = await checkMoveOut(attempt, step.intent);
+      const check = await checkObstaclesAndFetchFacts(attempt, step.intent);
       if (check.kind === 'proxy-wait') await checkProxyGroup(attempt, check.proxies);
 
       // The outage may have been Slack's. No read shows whether Slack works again, so the delivery itself is tried.
