@@ -198,7 +198,7 @@ export function explainDoubts(
 /** Says why a report leaves it open whether its OCP manages the cluster. */
 function explainReport(report: PresenceReport, isContested: boolean): Failure {
   const { ocp, key: cluster, presence } = report;
-  if (presence.kind === 'arriving') return describeStatus(report);
+  if (presence.kind === 'arriving') return explainStatus(report);
 
   const readFailure = presence.kind === 'unknown' ? getFailureDescription(presence.failure) : {};
   if (!isContested) return { ...readFailure, ocp };
@@ -216,7 +216,7 @@ export function findBusyState(
     ({ key, role, presence }) =>
       presence.kind === 'managed' && knownLocations[key] !== role && !hasStableStatus(presence.entry),
   );
-  return busy && describeStatus(busy);
+  return busy && explainStatus(busy);
 }
 
 /** Returns the stable statuses, by cluster key. During an operation, OCP's status says nothing about the database. */
@@ -229,7 +229,7 @@ export function getDatabaseStates(reports: readonly PresenceReport[]): Record<st
   return states;
 }
 
-function describeStatus({ ocp, key, presence }: PresenceReport): Failure {
+function explainStatus({ ocp, key, presence }: PresenceReport): Failure {
   return { cause: { code: 'cluster-busy', ocp, cluster: key, status: presence.entry?.status ?? '' }, ocp };
 }
 

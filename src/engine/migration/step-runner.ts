@@ -31,6 +31,7 @@ const UNTIL_REQUEST_CHANGES = requeueAfter(Number.POSITIVE_INFINITY);
  * @throws {SupersededError} If a concurrent change has made the step obsolete.
  */
 export async function takeNextStep(attempt: Attempt, lane: Lane): Promise<StepResult> {
+  // All lanes share the memory, so another lane must return before it can end the delay.
   const turn = attempt.beginStep();
   if (turn.lane !== lane) return lane === 'active' ? awaitStartTime(attempt) : UNTIL_REQUEST_CHANGES;
 
@@ -42,7 +43,7 @@ export async function takeNextStep(attempt: Attempt, lane: Lane): Promise<StepRe
   const result = run.kind === 'known' ? run.value : await retryOrStall(attempt, run.failure);
   if (result.kind === 'continue') return result;
 
-  // All lanes share the memory, so only a wait in the migration's own lane may end its delay.
+  // A wait without a failure means that the delay is over.
   if (result.delay === undefined) attempt.memory.endDelay();
   else noteDelay(attempt, result.delay);
   return result;

@@ -58,7 +58,7 @@ export async function continueAfterOutage(
       await fetchTaskToRecover(attempt, requireTaskOperation(attempt.migration));
       return endStall(attempt);
 
-    // These need no read beyond the observation from which they were chosen.
+    // These read nothing more from an OCP or the secrets, or handle such a failure themselves.
     case 'delete-hosts':
     case 'report-failed-task':
     case 'store':
