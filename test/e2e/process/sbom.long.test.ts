@@ -48,13 +48,18 @@ describe('the packages in the build', () => {
     const { metafile } = await build({
       entryPoints: ['src/main.ts', 'src/simulators/slack/ui/page.tsx'],
       bundle: true,
+      minify: true,
+      splitting: true,
       platform: 'node',
       format: 'esm',
       outdir: 'dist',
       write: false,
       metafile: true,
     });
-    packageDirs = [...new Set(Object.keys(metafile.inputs).map(findPackageDir))].filter((dir) => dir !== '.');
+
+    // A package that is imported but never used, such as lowdb's steno, is read but not bundled.
+    const bundledFiles = Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs));
+    packageDirs = [...new Set(bundledFiles.map(findPackageDir))].filter((dir) => dir !== '.');
   });
 
   it('are described by an SBOM that is valid CycloneDX 1.6', async () => {
