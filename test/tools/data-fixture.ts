@@ -23,7 +23,6 @@ const inventory = join(directory, 'inventory.json');
 await writeFile(inventory, JSON.stringify(buildShopInventory(3)));
 const env = { ...RELEASE_DATA.env, MOVEOUT_INVENTORY: inventory };
 const app = await startAppHarness({ env, startTime: new Date(RELEASE_DATA.writtenAt.getTime() - DAY_MS) });
-await rm(inventory);
 
 async function requestMigration(cluster: string) {
   await app.ada.runCommand(`/moveout ${cluster}`);
@@ -59,3 +58,5 @@ for (const card of [unmanaged, unapproved]) await app.reconcile(card);
 const filter = (path: string) => !basename(path).startsWith('lease');
 await app.restart(undefined, () => cp(app.dataDir, directory, { recursive: true, filter }));
 await app.stop();
+// Every start reads the inventory, so it must outlast the restarts.
+await rm(inventory);
