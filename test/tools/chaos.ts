@@ -3,6 +3,12 @@ import { Command, InvalidArgumentError } from 'commander';
 import { runChaosTest } from '../guarantees/chaos/kill-runner.ts';
 import { createSeed } from '../support/system/random.ts';
 
+/**
+ * A longer run starts over with new clusters and an empty store. Nobody closes the follow-ups, so each round is slower
+ * than the last, and an inventory has addresses for only 256 clusters.
+ */
+const KILLS_PER_STORE = 50;
+
 function parseCount(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Give a positive whole number.');
   return Number(text);
@@ -19,9 +25,15 @@ const { kills, seed, realWaits } = new Command('npm run chaos --')
   .parse()
   .opts<{ kills: number; seed?: number; realWaits?: true }>();
 
-const options = { seed: seed ?? createSeed(), hasShortWaits: !realWaits, report: console.log };
-console.log(`${kills} kills, seed ${options.seed}`);
+const firstSeed = seed ?? createSeed();
+const violations: string[] = [];
 
-const violations = await runChaosTest(kills, options);
+for (let done = 0; done < kills; done += KILLS_PER_STORE) {
+  const count = Math.min(KILLS_PER_STORE, kills - done);
+  const options = { seed: firstSeed + done, hasShortWaits: !realWaits, report: console.log };
+  console.log(`Kills ${done + 1} to ${done + count} of ${kills}, seed ${options.seed}`);
+  violations.push(...(await runChaosTest(count, options)));
+}
+
 console.log(violations.length === 0 ? 'No violations.' : `${violations.length} violations.`);
 process.exitCode = violations.length === 0 ? 0 : 1;
