@@ -108,4 +108,15 @@ export const REGRESSIONS = {
       { on: 'approved', after: 70, do: 'change', change: 'host-shared' },
     ],
   },
+
+  // Seed 456184212. The standby of orders is out of hz during the preparation, so only its primary's credentials are
+  // delivered. Someone then takes it back, and Moveout moves it out itself (`deliversCredentialsFirst`).
+  'delivers the credentials of a standby that was out of the source during the preparation': {
+    setup: { requests: [{ migrations: ['orders'], startsInMinutes: 3 }] },
+    steps: [
+      { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 60, do: 'click', button: 'retry' },
+      { on: 'move-out-sent', do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

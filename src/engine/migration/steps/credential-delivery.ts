@@ -12,6 +12,11 @@ import { loadRequestSecrets } from '../../secrets/request-secrets.ts';
 import type { Attempt } from '../attempt.ts';
 import { send } from '../calls.ts';
 
+/** Whether the requester has neither received a cluster's credential file nor exported it in the console. */
+export function isAwaitingCredentials({ request, migration }: Attempt, cluster: string): boolean {
+  return !request.spec.exportedInConsole && !(cluster in migration.history.credentialFiles);
+}
+
 /**
  * Sends the requester each cluster's credential file, unless they have it or have exported it in the console.
  *
@@ -22,14 +27,11 @@ export async function deliverCredentials(
   attempt: Attempt,
   checkedClusters: readonly CheckedCluster[],
 ): Promise<'delivered' | 'stalled'> {
-  const { source, exportedInConsole } = attempt.request.spec;
-  if (exportedInConsole) return 'delivered';
-
   for (const checked of checkedClusters) {
     const cluster = getClusterKey(checked.clusterSpec);
-    if (cluster in attempt.migration.history.credentialFiles) continue;
+    if (!isAwaitingCredentials(attempt, cluster)) continue;
 
-    const result = await send(attempt, source, (client, engine) =>
+    const result = await send(attempt, attempt.request.spec.source, (client, engine) =>
       exportAndDeliver(engine, attempt.request, client, checked),
     );
     if (result.outcome === 'rejected') {

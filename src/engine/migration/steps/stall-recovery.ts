@@ -4,6 +4,7 @@ import { omit } from 'es-toolkit';
 import { isFailedLogin } from '../../../domain/failure/failure.ts';
 import { requireTaskOperation } from '../../../domain/migration/migration.ts';
 import { decideNextStep } from '../../../domain/migration/state-machine.ts';
+import { getClusterSpec } from '../../../domain/request/request.ts';
 import type { DetailedObservation } from '../../../domain/step-rules/detailed-observation.ts';
 import { canRecheck, isSameBlocker } from '../../../domain/step-rules/preconditions.ts';
 import { findObstacle, isBlockedByGroup } from '../../../domain/step-rules/proxies.ts';
@@ -44,8 +45,14 @@ export async function continueAfterOutage(
       if (check.kind === 'proxy-wait') await checkProxyGroup(attempt, check.proxies);
 
       // The outage may have been Slack's. No read shows whether Slack works again, so the delivery itself is tried.
-      const isDue = check.kind === 'passed' && attempt.migration.history.startedAt !== undefined;
-      if (isDue && (await deliverCredentials(attempt, check.checkedClusters)) === 'stalled') return CONTINUE;
+      if (check.kind === 'passed' && attempt.migration.history.startedAt !== undefined) {
+        const next = {
+          clusterSpec: getClusterSpec(attempt.migration, step.intent.cluster),
+          facts: check.facts,
+        };
+        const delivery = await deliverCredentials(attempt, [...check.checkedClusters, next]);
+        if (delivery === 'stalled') return CONTINUE;
+      }
       return endStall(attempt);
     }
     case 'takeover':
