@@ -167,6 +167,25 @@ describe('an .env file in the working directory', () => {
   });
 });
 
+describe('doctor with simulated OCPs', () => {
+  it.each<{ title: string; servers: string; code: number; report: RegExp }>([
+    { title: 'passes with a valid inventory', servers: '[10.30.1.11]', code: 0, report: /^ok +Inventory$/m },
+    {
+      title: 'fails with an inventory that would stop the start, and names its field',
+      servers: '[]',
+      code: 1,
+      report: /^FAILED +Inventory\n.*clusters\[0\]\.servers/ms,
+    },
+  ])('$title', async ({ servers, code, report }) => {
+    const files = { 'mine.yaml': `clusters: [{ name: accounts, servers: ${servers} }]` };
+
+    const { exited, stdout } = await startCommand('doctor', { MOVEOUT_INVENTORY: 'mine.yaml' }, files);
+
+    expect(await exited).toMatchObject({ code });
+    expect(stdout()).toMatch(report);
+  });
+});
+
 describe('a command that cannot run', () => {
   // `directory` is empty, and the configured data directory is `data` inside it.
   it.each<{ situation: string; buildArgs: (directory: string) => string[]; reason: RegExp }>([
