@@ -227,8 +227,8 @@ export function leadsToDestination(
 }
 
 /**
- * Whether the preflight checks, the precheck and the credential delivery must pass before the next move-out. They
- * must until Moveout has moved a cluster out, even if someone else already has.
+ * Whether the preflight checks and the precheck must pass before the next move-out. They must until Moveout has moved
+ * a cluster out, even if someone else already has.
  */
 export function awaitsFirstOwnMoveOut({
   history,
