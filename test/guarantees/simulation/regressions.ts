@@ -119,4 +119,19 @@ export const REGRESSIONS = {
       { on: 'move-out-sent', do: 'console', ocp: 'hz', action: 'takeover' },
     ],
   },
+
+  // Seed 663953491. During a pause, someone moves the standby of orders out in the console, and an operator retries its
+  // migration. That is now in progress, so Moveout asks for its OBProxy despite the pause (`asksForMoveOutOnlyWhenAllowed`).
+  'asks for the OBProxy of a half-finished migration during a pause': {
+    setup: {
+      requests: [{ migrations: ['orders'], isProxied: true, startsInMinutes: 3 }],
+      sourceVersion: '4.3.3',
+    },
+    steps: [
+      { on: 'approved', after: 10, do: 'click', button: 'pause' },
+      { on: 'approved', do: 'wait', seconds: 400 },
+      { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'orders:1003' },
+      { on: 'stalled', after: 60, do: 'click', button: 'retry' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

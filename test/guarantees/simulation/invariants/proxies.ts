@@ -20,6 +20,7 @@ import {
   listOperators,
   listRequestEntries,
   wasConsoleUsed,
+  wasMovedOutInConsole,
 } from './history.ts';
 import { isAllowedToRun } from './scheduling.ts';
 import type { ShownSubject, Subject } from './subject.ts';
@@ -151,14 +152,22 @@ export function deletesNoHostUnderProxy(write: Entry<'write'>, _subject: Subject
     .every(({ name }) => hasJustMoved(name, world));
 }
 
-/** Moveout asks for an OBProxy's move-out only while the request is approved, and neither terminated nor paused. */
+/**
+ * Moveout asks for an OBProxy's move-out only while the request is approved, and neither terminated nor paused. The
+ * exception is a migration whose standby has left in a console, because a migration in progress continues.
+ */
 export function asksForMoveOutOnlyWhenAllowed(
   { event }: Entry<'event'>,
   subject: Subject,
   world: World,
 ): boolean {
-  const isAsking = event.type === 'proxy-move-out-requested' || subject.request.proxyWait !== undefined;
-  return !isAsking || isAllowedToRun(subject, world);
+  const { proxyWait, migrations } = subject.request;
+  const wait = event.type === 'proxy-move-out-requested' ? event : proxyWait;
+  if (wait === undefined || isAllowedToRun(subject, world)) return true;
+
+  return Object.entries(migrations[wait.migrationIndex]?.knownLocations ?? {}).some(
+    ([key, location]) => location !== 'source' && wasMovedOutInConsole(key, world),
+  );
 }
 
 /** The source may be shut down only once it has no OBProxy, and none needs a confirmation. */
