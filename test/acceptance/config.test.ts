@@ -11,6 +11,7 @@ import {
   clickCardAction,
   openCardModal,
   waitForCardAction,
+  waitForFinishedCard,
 } from '../support/slack/card-driver.ts';
 import { CHANNEL, FIELDS } from '../support/slack/ids.ts';
 
@@ -56,7 +57,7 @@ it('Only channel members approve, never their own request, and never twice', asy
 
   // Linus gives the second approval. The move-out runs, and Details names exactly these two approvers.
   await clickCardAction(linus, card, 'approve');
-  const finishedCard = await waitForCardAction(ada, 'close-follow-ups', card);
+  const finishedCard = await waitForFinishedCard(ada, card);
   expect((await app.getStatus(card)).approvedBy).toEqual([grace.id, linus.id]);
   const details = await openCardModal(ada, finishedCard, 'details');
   expect(details.text()).toMatch(/U0GRACE.*U0LINUS/s);
@@ -85,6 +86,6 @@ it('Only channel members approve, never their own request, and never twice', asy
   for (const user of [secondApp.grace, secondApp.linus, secondApp.grace, secondApp.olga]) {
     await clickCardAction(user, secondCard, 'approve');
   }
-  await waitForCardAction(secondApp.ada, 'close-follow-ups', secondCard);
+  await waitForFinishedCard(secondApp.ada, secondCard);
   expect((await secondApp.getStatus(secondCard)).approvedBy).toEqual(approvers);
 });

@@ -3,7 +3,7 @@ import { DateTime } from 'luxon';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForFinishedCard } from '../support/slack/card-driver.ts';
 
 /** 09:00 in this time zone is 03:30 UTC, so a cron job that runs on the hour in UTC would miss it. */
 const zone = 'Asia/Kolkata';
@@ -20,7 +20,7 @@ it('At 09:00 open follow-ups are reported (with the real node-cron and a control
   // the result.
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'close-follow-ups', card);
+  await waitForFinishedCard(ada, card);
   await ada.waitForReply(card, (_reply, text) => text.includes('@U0ADA') && text.includes('payments'));
   const fetchReplies = () => ada.fetchReplies(card.channel, card.ts);
 

@@ -18,7 +18,7 @@ import {
 } from '../support/app/app-harness.ts';
 import { alterResponse, buildRejectionFault } from '../support/app/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForCardAction, waitForFinishedCard } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
@@ -160,7 +160,7 @@ async function expectStandbyToMoveFirst(
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'orders');
   await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'close-follow-ups', card);
+  await waitForFinishedCard(ada, card);
 
   // The standby moves out first. OBProxies link only to the primary, so OCP keeps the connection info of the
   // primary only.

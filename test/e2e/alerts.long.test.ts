@@ -12,7 +12,7 @@ import {
   clickAndReadDenial,
   clickCardAction,
   listCardActions,
-  waitForCardAction,
+  waitForFinishedCard,
 } from '../support/slack/card-driver.ts';
 import { CHANNEL } from '../support/slack/ids.ts';
 
@@ -42,6 +42,6 @@ describe('a change of the channel', () => {
     expect(JSON.stringify(history.blocks)).toMatch(/<http[^>]*C0ONCALL[^>]*\|MO-/);
 
     await clickCardAction(grace, card, 'approve');
-    await waitForCardAction(ada, 'close-follow-ups', card);
+    await waitForFinishedCard(ada, card);
   });
 });

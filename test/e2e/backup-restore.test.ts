@@ -6,7 +6,7 @@
 import { cp, rm } from 'node:fs/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForCardAction, waitForFinishedCard } from '../support/slack/card-driver.ts';
 import { createTempDir } from '../support/system/temp-directory.ts';
 
 /** Returns ten minutes past the hour, in UTC, which is also the time zone of the off-peak hours. */
@@ -45,6 +45,6 @@ describe('a restored backup', () => {
     expect(app.log()).toMatch(/"user":"moveout","action":"pause"/);
 
     await clickCardAction(grace, pausedCard, 'resume');
-    await waitForCardAction(grace, 'close-follow-ups', card);
+    await waitForFinishedCard(grace, card);
   });
 });

@@ -9,7 +9,7 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForFinishedCard } from '../support/slack/card-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -17,7 +17,7 @@ const { ada, grace, controls } = app;
 
 const finishedCard = await submitMoveOutForm(ada, 'loyalty');
 await clickCardAction(grace, finishedCard, 'approve');
-await waitForCardAction(ada, 'close-follow-ups', finishedCard);
+await waitForFinishedCard(ada, finishedCard);
 await submitMoveOutForm(ada, 'payments');
 
 const runSubcommand = (text: string) =>

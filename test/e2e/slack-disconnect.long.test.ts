@@ -2,7 +2,7 @@
 
 import { afterAll, describe, expect, it } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForFinishedCard } from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 import { startHttpProxy } from '../support/system/http-proxy.ts';
 
@@ -35,7 +35,7 @@ describe('Moveout', () => {
 
     // The card and the thread catch up. The credential file stays the only direct message.
     proxy.setMode('allow');
-    await waitForCardAction(ada, 'close-follow-ups', card);
+    await waitForFinishedCard(ada, card);
     await waitForClosingMessage(ada, card);
     expect(await ada.fetchDirectMessages()).toHaveLength(1);
   });

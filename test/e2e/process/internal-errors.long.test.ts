@@ -4,7 +4,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { submitMoveOutForm } from '../../support/app/app-harness.ts';
-import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import { clickCardAction, waitForFinishedCard } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { findFreePort } from '../../support/system/free-port.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
@@ -51,7 +51,7 @@ describe('the minified build', () => {
 
     // Without the bug, the next retry completes the move-out. The backoff may delay it by 20 seconds.
     child.kill('SIGUSR2');
-    await waitForCardAction(ada, 'close-follow-ups', card, { timeoutMs: 90_000 });
+    await waitForFinishedCard(ada, card, { timeoutMs: 90_000 });
   });
 
   it('has source maps for the stack traces, which do not reveal the directory in which it was built', async () => {

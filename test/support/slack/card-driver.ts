@@ -58,6 +58,22 @@ export function waitForCardAction(
   return waitForCard(user, card, (message) => listCardActions(message).includes(action), waitOptions);
 }
 
+/**
+ * Waits until a request has ended with follow-ups. Offering to close them does not show the end, because a plain
+ * move-out already has a follow-up for its backups while it runs.
+ */
+export function waitForFinishedCard(
+  user: UserDriver,
+  card: CardReference,
+  waitOptions?: WaitOptions,
+): Promise<MessageSnapshot> {
+  function isFinished(message: MessageSnapshot): boolean {
+    const actions = listCardActions(message);
+    return actions.includes('summary') && actions.includes('close-follow-ups');
+  }
+  return waitForCard(user, card, isFinished, waitOptions);
+}
+
 /** Waits until a card starts with an icon from `PHASE_ICONS` or `SEVERITY_ICONS`. */
 export function waitForCardIcon(
   user: UserDriver,
@@ -126,15 +142,17 @@ export function confirmCredentialImport(user: UserDriver, card: MessageSnapshot)
   return confirmFollowUps(user, card, 'credential-import');
 }
 
-/** Closes a request's follow-ups of a kind that needs no reason. If several OBProxies have one, name the `proxy`. */
+/**
+ * Once a request has ended, closes its follow-ups of a kind that needs no reason. If several OBProxies have one, name
+ * the `proxy`.
+ */
 export async function confirmFollowUps(
   user: UserDriver,
   card: MessageSnapshot,
   kind: FollowUpKind,
   proxy?: string,
 ): Promise<void> {
-  const action = 'close-follow-ups';
-  const modal = await openCardModal(user, await waitForCardAction(user, action, card), action);
+  const modal = await openCardModal(user, await waitForFinishedCard(user, card), 'close-follow-ups');
   await modal.check(FIELDS.followUpKinds, kind);
   if (modal.hasField(FIELDS.followUpProxies) && proxy !== undefined) {
     await modal.check(FIELDS.followUpProxies, proxy);
