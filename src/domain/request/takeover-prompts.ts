@@ -55,7 +55,7 @@ export interface ClusterRejection {
 /** A rejection that the user can fix in a password input. */
 export interface PasswordRejection extends ClusterRejection {
   readonly account: DatabaseAccount;
-  /** No password was sent, so OCP has tried its default. */
+  /** No password was sent, and the takeover needs one. */
   readonly isOmitted: boolean;
 }
 

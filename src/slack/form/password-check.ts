@@ -98,8 +98,12 @@ function formatRejections(
     ? `select "${OWN_PASSWORDS_OPTION}"`
     : 'use separate requests or MOVEOUT_PASSWORD_COMMAND';
 
+  // Moveout itself asks for a password only after an incomplete precheck.
+  const isUnchecked = rejections.some(({ failure }) => failure.cause?.code === 'password-missing');
+
   return compact([
     first.isOmitted ? `Enter ${password}, because the takeover needs it.` : `Check ${password}.`,
+    isUnchecked && 'OCP cannot check it until after the move-out, so make sure that it is right.',
     isShared && `If the passwords differ, ${remedy}.`,
     !first.isOmitted && formatPlainFailure(first.failure),
   ]).join(' ');

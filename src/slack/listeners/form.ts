@@ -20,6 +20,8 @@ import {
 import { SESSION_EXPIRED_MESSAGE } from '../text/errors.ts';
 
 const FORM_LOADING_MESSAGE = `The form is still updating for your last choice. Review it, then click ${SUBMIT_LABEL} again.`;
+/** Slack needs an answer before the new check has ended, and the old refusal may no longer be true. */
+const RECHECK_MESSAGE = 'Nothing is requested yet. The top of this form shows the result of the new check.';
 
 /** Returns the modal's form, its draft while the form loads, or `undefined` if it has no form session. */
 function getFormSession({ modalSessions, clock }: ListenerContext, viewId: string) {
@@ -127,7 +129,9 @@ export async function handleFormSubmission(
   // is then loaded again instead, as it is after a target error. A click during a submission is rejected further down.
   const updated = applyViewState(rendered, view.state.values, DYNAMIC_FIELD_IDS);
   if (!rendered.isSubmitting && !isRenderedWithChoices(rendered, updated)) {
-    await ack(buildErrorAction(view, rendered.targetError ?? FORM_LOADING_MESSAGE));
+    await ack(
+      buildErrorAction(view, rendered.targetError === undefined ? FORM_LOADING_MESSAGE : RECHECK_MESSAGE),
+    );
     return populateForm(slack, view.id, updated);
   }
 

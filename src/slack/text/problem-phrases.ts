@@ -76,6 +76,8 @@ export function createProblemPhrases(problem: Problem, view: RequestView): Probl
 }
 
 function findFailureOcp({ ocp, cause }: Problem['failure'] = {}): string | undefined {
+  // The target has only noticed that the cluster is down. Users start it in the source.
+  if (cause?.code === 'precheck-failed' && cause.isStopped) return undefined;
   return cause !== undefined && 'ocp' in cause ? cause.ocp : ocp;
 }
 

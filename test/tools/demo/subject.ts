@@ -1,6 +1,7 @@
 /** Finds what the demo's arguments name in the inventory. It does no I/O. */
 import { uniq } from 'es-toolkit';
 import { getClusterKey, matchesClusterName, runsCluster } from '../../../src/domain/cluster/cluster.ts';
+import { listManagedStandbys } from '../../../src/simulators/ocp/operations/clusters.ts';
 import type { SimulatedCluster, SimulatedHost } from '../../../src/simulators/ocp/state/schemas.ts';
 import type { DemoArguments } from './arguments.ts';
 
@@ -9,6 +10,8 @@ export interface DemoSubject {
   readonly cluster: SimulatedCluster;
   /** The cluster's name, or its key if the name is ambiguous. */
   readonly name: string;
+  /** The standbys that move with it. */
+  readonly standbys: readonly SimulatedCluster[];
   readonly keptHosts: readonly SimulatedHost[];
 }
 
@@ -53,11 +56,12 @@ export function findDemoSubject(
     };
   }
 
-  return addKeptHosts({ cluster, name: getName(cluster) }, keptHosts, hosts);
+  const standbys = listManagedStandbys({ clusters }, cluster);
+  return addKeptHosts({ cluster, name: getName(cluster), standbys }, keptHosts, hosts);
 }
 
 function addKeptHosts(
-  { cluster, name }: Omit<DemoSubject, 'keptHosts'>,
+  { cluster, name, standbys }: Omit<DemoSubject, 'keptHosts'>,
   queries: readonly string[],
   hosts: readonly SimulatedHost[],
 ): SubjectLookup {
@@ -81,7 +85,7 @@ function addKeptHosts(
     }
     keptHosts.push(...matches);
   }
-  return { kind: 'found', cluster, name, keptHosts: uniq(keptHosts) };
+  return { kind: 'found', cluster, name, standbys, keptHosts: uniq(keptHosts) };
 }
 
 function formatChoices(names: readonly string[]): string {

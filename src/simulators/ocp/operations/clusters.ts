@@ -78,7 +78,7 @@ export function isSameDatabase(a: SimulatedCluster, b: SimulatedCluster): boolea
 
 /** Lists the standbys of a cluster that this OCP still manages. */
 export function listManagedStandbys(
-  state: OcpSimulatorState,
+  state: { readonly clusters: readonly SimulatedCluster[] },
   cluster: SimulatedCluster,
 ): readonly SimulatedCluster[] {
   return state.clusters.filter(
@@ -94,4 +94,9 @@ export function matchesStandbyRecord(
   cluster: SimulatedCluster,
 ): boolean {
   return name == null ? id === cluster.id : name === cluster.name && obClusterId === cluster.obClusterId;
+}
+
+/** Whether a cluster accepts no connection, so that no OCP can take it over. */
+export function isClusterDown({ status }: SimulatedCluster): boolean {
+  return status === 'STOPPED' || status === 'UNAVAILABLE';
 }
