@@ -1,6 +1,8 @@
+import { uniqBy } from 'es-toolkit';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { hasEnded } from '../../domain/request/request.ts';
 import { StorageError } from '../../ports/errors.ts';
+import type { RequestStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 
 /**
@@ -22,4 +24,14 @@ export async function loadOpenRequests({
   requestStore,
 }: Pick<EngineContext, 'requestStore'>): Promise<MigrationRequest[]> {
   return (await requestStore.listActive()).filter((request) => !hasEnded(request));
+}
+
+/** Loads the active and the archived requests, except those that are damaged. */
+export async function loadAllRequests(
+  requestStore: Pick<RequestStore, 'listActive' | 'listEnded'>,
+): Promise<MigrationRequest[]> {
+  // In this order, a request that ends meanwhile is not missed.
+  const active = await requestStore.listActive();
+  const ended = await requestStore.listEnded(Number.POSITIVE_INFINITY);
+  return uniqBy([...active, ...ended], ({ id }) => id);
 }
