@@ -1,6 +1,6 @@
 /**
- * What keeps a cluster in the source because its takeover could not work. Each story fills in only the required fields,
- * meets a refusal, and does what that says. OCP sh knows none of the hosts.
+ * What keeps a cluster in the source because its takeover could not work. The requester fills in only the required
+ * fields, and does what a refusal says. By default, OCP sh knows none of the hosts.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -150,6 +150,23 @@ describe.each<{ title: string; objection: Responder }>([
       trial.endVariation();
       await submitRequiredFields(trial, form);
       await finishRequest(trial, form);
+    }));
+
+  it('asks for an SSH credential if the target has lost the hosts since the request', () =>
+    runTrial({ ocp }, async (trial) => {
+      const { hosts } = trial.sh.state();
+      const idleHosts = trial.hz
+        .state()
+        .hosts.map((host) => ({ ...host, status: 'AVAILABLE', services: [] }));
+      await trial.sh.updateState((state) => ({ ...state, hosts: [...hosts, ...idleHosts] }));
+      await trial.complete(await trial.openForm());
+      await trial.sh.updateState((state) => ({ ...state, hosts }));
+
+      const { problems } = await trial.decide('approve');
+      expect(problems).toMatchObject([{ state: 'blocked', code: 'credentials-rejected', ocp: 'sh' }]);
+
+      await trial.decide('retry-blocked');
+      expect(trial.listStates()).toEqual(['migrated']);
     }));
 
   it('refuses different SSH ports, and notices their repair', () =>

@@ -75,9 +75,9 @@ export function createProblemPhrases(problem: Problem, view: RequestView): Probl
   };
 }
 
-function findFailureOcp({ ocp, cause }: Problem['failure'] = {}): string | undefined {
-  // The target has only noticed that the cluster is down. Users start it in the source.
-  if (cause?.code === 'precheck-failed' && cause.isStopped) return undefined;
+function findFailureOcp({ ocp, cause, kind }: Problem['failure'] = {}): string | undefined {
+  // An unrecognized objection to a cluster that is down is probably about that, and users start it in the source.
+  if (cause?.code === 'precheck-failed' && cause.isStopped && kind === undefined) return undefined;
   return cause !== undefined && 'ocp' in cause ? cause.ocp : ocp;
 }
 
