@@ -237,7 +237,7 @@ describe('the strategies of a primary and its standby', () => {
     backupsById: { 1: { strategies: [TENANT_STRATEGY] }, 2: { strategies: [OTHER_STRATEGY] } },
   };
 
-  /** Someone has moved both to the target, where `payments` has ID 1 and `replica` ID 2. That counts after a minute. */
+  /** Someone has moved both to the target, where `payments` has ID 1 and `replica` ID 2. That is stored after a minute. */
   function movePairWith(saved: { primary: BackupStrategy; standby: BackupStrategy }): StepSituation {
     const primary = buildClusterSpec({
       backups: { strategies: [saved.primary], recreated: [saved.primary.scope] },
@@ -257,19 +257,19 @@ describe('the strategies of a primary and its standby', () => {
     {
       title: 'begin with the one saved for the primary, which goes to the primary',
       given: movePairWith({ primary: TENANT_STRATEGY, standby: OTHER_STRATEGY }),
-      later: [{ atSecond: 60 }],
+      later: [{ atSecond: 60 }, NEXT_PASS],
       effects: [{ kind: 'create-strategy', clusterId: 1, strategy: TENANT_STRATEGY }],
     },
     {
       title: 'continue with the one saved for the standby, which goes to the standby',
       given: movePairWith({ primary: TENANT_STRATEGY, standby: OTHER_STRATEGY }),
-      later: [{ atSecond: 60 }, OCP_STARTS_TASK_20, NEXT_PASS],
+      later: [{ atSecond: 60 }, NEXT_PASS, OCP_STARTS_TASK_20, NEXT_PASS],
       effects: [{ kind: 'create-strategy', clusterId: 2, strategy: OTHER_STRATEGY }],
     },
     {
       title: "are stored with OCP's response under the cluster that they were sent for",
       given: movePairWith({ primary: TENANT_STRATEGY, standby: OTHER_STRATEGY }),
-      later: [{ atSecond: 60 }, OCP_STARTS_TASK_20, NEXT_PASS, OCP_REJECTS],
+      later: [{ atSecond: 60 }, NEXT_PASS, OCP_STARTS_TASK_20, NEXT_PASS, OCP_REJECTS],
       effects: [
         { type: 'strategy-states-changed', cluster: REPLICA, entry: { id: 2 }, states: { crm: REJECTED } },
         'backups-awaited',
@@ -279,7 +279,7 @@ describe('the strategies of a primary and its standby', () => {
     {
       title: 'are each stored under their own cluster once the target lists them',
       given: movePairWith({ primary: TENANT_STRATEGY, standby: OTHER_STRATEGY }),
-      later: [{ atSecond: 60, sh: LISTING_BOTH }],
+      later: [{ atSecond: 60, sh: LISTING_BOTH }, NEXT_PASS],
       effects: [
         {
           type: 'strategy-states-changed',
@@ -298,14 +298,14 @@ describe('the strategies of a primary and its standby', () => {
     {
       title: 'are done once both are stored as on',
       given: movePairWith({ primary: TENANT_STRATEGY, standby: OTHER_STRATEGY }),
-      later: [{ atSecond: 60, sh: LISTING_BOTH }, NEXT_PASS],
+      later: [{ atSecond: 60, sh: LISTING_BOTH }, NEXT_PASS, NEXT_PASS],
       effects: ['backups-recreated'],
     },
     {
       title:
         "are independent, so the setup of a primary's tenant does not hold back the standby's cluster strategy",
       given: movePairWith({ primary: TENANT_STRATEGY, standby: CLUSTER_STRATEGY }),
-      later: [{ atSecond: 60 }, OCP_STARTS_TASK_20, NEXT_PASS],
+      later: [{ atSecond: 60 }, NEXT_PASS, OCP_STARTS_TASK_20, NEXT_PASS],
       effects: [{ kind: 'create-strategy', clusterId: 2, strategy: CLUSTER_STRATEGY }],
     },
   ]);
@@ -317,6 +317,7 @@ const THREE_REJECTIONS = [
   { atSecond: 30 },
   OCP_REJECTS,
   { atSecond: 60 },
+  NEXT_PASS,
   OCP_REJECTS,
   NEXT_PASS,
 ];
