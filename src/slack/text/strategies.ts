@@ -23,29 +23,33 @@ const BACKUP_OBSTACLES: Readonly<Record<PermanentObstacle, string>> = {
   'ocp-too-old': 'Before OCP V4.3.2, tenant strategies can only be created in the console.',
 };
 
-/** Formats a strategy's previous settings for the thread, followed by the reason if it is missing now. */
-export function formatPreviousStrategy(
-  cluster: ClusterStatus,
-  { scope, summary }: PreviousStrategy,
-  view: RequestView,
-): string {
-  const subject = formatBackupScope(cluster.label, scope);
-  const settings =
-    summary === undefined
-      ? `Moveout could not read the previous backup strategy for ${subject}.`
-      : `Previous backup strategy for ${subject}: ${escapeText(summary)}.`;
-  return compact([settings, explainIfMissing(cluster, scope, view)]).join(' ');
+export interface ClusterStrategy {
+  readonly cluster: ClusterStatus;
+  readonly strategy: PreviousStrategy;
+}
+
+/** Formats previous settings for the thread: one line for a single strategy, and otherwise a heading with bullets. */
+export function formatPreviousStrategies(entries: readonly ClusterStrategy[], view: RequestView): string[] {
+  const descriptions = entries.map((entry) => describeStrategy(entry, view));
+  if (descriptions.length <= 1) return descriptions.map((text) => `Previous backup strategy for ${text}`);
+  return ['Previous backup strategies:', ...descriptions.map((text) => `• For ${text}`)];
 }
 
 /** Formats a line for every strategy of a request, including those of clusters that have not moved. */
 export function formatAllStrategies(view: RequestView): string[] {
   return view.status.clusters.flatMap((cluster) =>
-    cluster.strategies.map(({ scope, summary }) => {
-      const settings = summary === undefined ? 'Moveout could not read the settings' : escapeText(summary);
-      const line = `For ${formatBackupScope(cluster.label, scope)}: ${settings}.`;
-      return compact([line, explainIfMissing(cluster, scope, view)]).join(' ');
-    }),
+    cluster.strategies.map((strategy) => `For ${describeStrategy({ cluster, strategy }, view)}`),
   );
+}
+
+/** Completes "for ..." with a strategy's scope and settings, followed by the reason if it is missing now. */
+function describeStrategy(
+  { cluster, strategy: { scope, summary } }: ClusterStrategy,
+  view: RequestView,
+): string {
+  const settings = summary === undefined ? 'Moveout could not read the settings' : escapeText(summary);
+  const line = `${formatBackupScope(cluster.label, scope)}: ${settings}.`;
+  return compact([line, explainIfMissing(cluster, scope, view)]).join(' ');
 }
 
 /**

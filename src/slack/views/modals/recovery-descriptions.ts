@@ -172,7 +172,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
         ? `the OCP that manages ${formatClusters(elsewhere)}`
         : formatOcpLink(target, view);
     steps.push(
-      `If no OCP lists ${formatClusters(awaitingTakeover)}, open Clusters in ${destination} and click Take over Cluster.`,
+      `If no OCP lists ${formatClusters(awaitingTakeover)}, do the takeover in ${destination}. Hosts may have to be deleted first, so run \`/moveout status\`, and follow the numbered steps that appear under *Follow-ups* in the thread once Moveout has seen the move-out.`,
     );
   }
 

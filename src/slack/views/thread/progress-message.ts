@@ -9,7 +9,7 @@ import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatOnHost } from '../../text/lists.ts';
 import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
 import { describeStep } from '../../text/progress-line.ts';
-import { formatPreviousStrategy } from '../../text/strategies.ts';
+import { formatPreviousStrategies } from '../../text/strategies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
 
@@ -53,9 +53,10 @@ function formatStalledStrategies(view: RequestView, index: number): string[] {
 
   // This text is also the message's notification, which cannot show links.
   const unlinked = { ...view, consoles: {} };
-  return listMigrationClusters(view.status, index).flatMap((cluster) =>
-    cluster.strategies.map((strategy) => formatPreviousStrategy(cluster, strategy, unlinked)),
+  const entries = listMigrationClusters(view.status, index).flatMap((cluster) =>
+    cluster.strategies.map((strategy) => ({ cluster, strategy })),
   );
+  return formatPreviousStrategies(entries, unlinked);
 }
 
 /** Returns the icon of a migration that is under way: the severity of its stall, or else the one for running. */
