@@ -2,8 +2,10 @@
 
 import { isOffline } from '../../domain/cluster/cluster.ts';
 import { listTenantsWithoutBackup, withConsoleStrategies } from './operations/backups.ts';
+import { isSameDatabase } from './operations/clusters.ts';
 import { withoutClusterRecord } from './operations/move-out-subtasks.ts';
 import { type SimulatedProxy, withoutProxies, withTakenOverProxy } from './operations/proxies.ts';
+import type { SimulatedCluster } from './state/schemas.ts';
 import { type OcpSimulatorState, type SimulatorBehavior, withCluster, withHost } from './state/state.ts';
 import type { OcpStateStore } from './state/store.ts';
 
@@ -26,6 +28,16 @@ export function createOperatorActions({ update }: OcpStateStore) {
     /** Sets a cluster to RUNNING, as if it was started or its operation had finished. */
     markClusterRunning: (clusterId: number) =>
       updateState((state) => withCluster(state, clusterId, { status: 'RUNNING' })),
+    /** Starts a cluster that has left this OCP, which an operator does on its hosts. */
+    startReleasedCluster: (cluster: SimulatedCluster) =>
+      updateState((state) => ({
+        ...state,
+        unmanaged: state.unmanaged.map((released) =>
+          isSameDatabase(released.cluster, cluster)
+            ? { ...released, cluster: { ...released.cluster, status: 'RUNNING' } }
+            : released,
+        ),
+      })),
     setHostIdc: (hostId: number, idcName: unknown) =>
       updateState((state) => withHost(state, hostId, { idcName })),
     moveProxiesOut: (names: readonly string[]) => updateState((state) => withoutProxies(state, names)),

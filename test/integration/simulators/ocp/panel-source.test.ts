@@ -5,6 +5,7 @@
  * own, and `obproxy_history`, which shares a host with its cluster. OCP sh has only idle hosts.
  */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { FollowUp } from '../../../../src/domain/follow-up/follow-up.ts';
 import { createDemoPanelFactory } from '../../../../src/simulators/ocp/factory.ts';
 import { findHostByAddress, withCluster } from '../../../../src/simulators/ocp/state/state.ts';
 import { openInProcessOcps } from '../../../support/ocp/ocp-harness.ts';
@@ -20,14 +21,14 @@ const INITIAL_ACTIONS = [
 ];
 
 /** Opens both OCPs and their panel. `listActions` returns the IDs of the actions that it offers for clusters. */
-async function openPanel() {
+async function openPanel(followUps: readonly FollowUp[] = []) {
   const { simulators, stop } = await openInProcessOcps();
   onTestFinished(stop);
   const checkFollowUps = vi.fn(async () => {});
   const panel = createDemoPanelFactory(
     simulators,
     undefined,
-  )({ loadFollowUps: async () => [], checkFollowUps });
+  )({ loadFollowUps: async () => followUps, checkFollowUps });
   const listActions = async () => {
     const { ocps, unmanaged } = await panel.loadSnapshot();
     const owners = [...ocps.flatMap(({ clusters }) => clusters), ...unmanaged];
@@ -90,6 +91,38 @@ describe('the actions for clusters', () => {
     expect(hz.state().clusters.map(({ name }) => name)).not.toContain('payments');
     expect(await listUnmanaged()).toEqual(['payments:1001']);
   });
+});
+
+describe('the takeover of a cluster in no OCP', () => {
+  const TAKEOVER = 'take-over-cluster/sh/payments:1001';
+  const awaited: FollowUp = { kind: 'unmanaged', cluster: 'payments:1001', ocps: [], awaitsTakeover: true };
+
+  async function openAfterMoveOut(status: string, followUps: readonly FollowUp[]) {
+    const opened = await openPanel(followUps);
+    await opened.hz.updateState((state) => withCluster(state, PAYMENTS_ID, { status }));
+    await opened.hz.ocp.moveOut(PAYMENTS_ID, { deleteHostIds: [], skipHostIds: [] });
+    await expect.poll(async () => (await opened.panel.loadSnapshot()).unmanaged).toHaveLength(1);
+    return opened;
+  }
+
+  it('is not offered unless Moveout has left it to its users', async () => {
+    const { listActions } = await openAfterMoveOut('RUNNING', [{ ...awaited, cluster: 'billing:1010' }]);
+
+    expect(await listActions()).not.toContain(TAKEOVER);
+  });
+
+  it.each(['STOPPED', 'UNAVAILABLE'])(
+    'is offered once a cluster that was %s has been started',
+    async (status) => {
+      const { sh, panel } = await openAfterMoveOut(status, [awaited]);
+      expect(await panel.runAction(TAKEOVER)).toBe(false);
+
+      await panel.runAction('start-cluster/payments:1001');
+      await panel.runAction(TAKEOVER);
+
+      expect(sh.state().clusters).toMatchObject([{ name: 'payments', status: 'RUNNING' }]);
+    },
+  );
 });
 
 describe('an action', () => {
