@@ -1,6 +1,6 @@
 /**
- * A person does the takeover in OCP sh's console, and follows the bot's steps to the letter. The rule under test is that
- * all messages agree, so these stories read their text.
+ * A person takes a cluster over in a console. All messages must agree on whether that is still needed, so these stories
+ * read their text.
  */
 
 import { assert, describe, expect, it } from 'vitest';
@@ -13,7 +13,7 @@ import { runTrial, type Trial } from '../support/stories/trial.ts';
 import type { RequestSetup } from '../support/world/scenario.ts';
 import { readTopic } from '../support/world/slack.ts';
 
-const ASKS_FOR_TAKEOVER = /takeover needed|until a manual takeover|Take over \S/;
+const ASKS_FOR_TAKEOVER = /takeover needed|until a manual takeover|Take (\S+ )?over /;
 const FORBIDS_DELETION = /do not delete/i;
 
 /** Reads everything that describes the newest request, after its next reminder. */
@@ -111,6 +111,18 @@ describe('the takeover after a plain move-out', () => {
       expect(listTakeoverStates(trial)).toEqual(new Set([state]));
     }),
   );
+});
+
+describe('the pause after the first plain move-out of a batch', () => {
+  it('asks for its takeover only until a user confirms that', () =>
+    runTrial({ requests: [{ migrations: ['payments', 'billing'] }], hasSingleOcp: true }, async (trial) => {
+      await trial.request({ hasCanary: true });
+      await waitAndExpect(trial, ['moved-out', 'open']);
+      expect(trial.readCard()).toMatch(ASKS_FOR_TAKEOVER);
+
+      await trial.closeFollowUps('unmanaged');
+      await expectNoneToAskForTakeover(trial);
+    }));
 });
 
 describe.each([

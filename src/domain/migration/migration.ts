@@ -47,7 +47,7 @@ export interface MigrationState {
   readonly clusters: readonly string[];
   /** `none` if the request only moves the clusters out. */
   readonly approvedDestination: 'target' | 'none';
-  /** The current destination: the approved one, or `source` during a rollback. */
+  /** The current destination: the approved one, or `source` during a rollback or after a return in the console. */
   readonly destination: 'source' | 'target' | 'none';
   /** The last recorded location of each cluster, whether Moveout or someone in a console moved it. */
   readonly knownLocations: ClusterLocations;

@@ -128,7 +128,7 @@ function renderUnmanagedClusters(clusters: readonly UnmanagedCluster[]): KnownBl
   const entries = clusters.map(({ clusterSpec, activity }) => ({
     line: `${formatCode(getClusterKey(clusterSpec))} · ${activity}`,
   }));
-  const title = `Managed by no OCP · ${formatCount(entries.length, 'cluster')}`;
+  const title = `Managed by no OCP that Moveout can see · ${formatCount(entries.length, 'cluster')}`;
   return renderGroup({ title, entries, limit: UNMANAGED_LIMIT, isCompact: true });
 }
 

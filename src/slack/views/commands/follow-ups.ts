@@ -57,7 +57,7 @@ function formatEntry(request: ListedRequest): string[] {
   return compact([
     heading.join(' '),
     formatManualOwner(listMisplacedClusters(status), request),
-    ...(isSuccess ? formatMoveOutSteps(request) : formatFollowUpItems(request)),
+    ...(status.moveOutResult?.isAsApproved ? formatMoveOutSteps(request) : formatFollowUpItems(request)),
   ]);
 }
 

@@ -172,7 +172,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
         ? `the OCP that manages ${formatClusters(elsewhere)}`
         : formatOcpLink(target, view);
     steps.push(
-      `If no OCP lists ${formatClusters(awaitingTakeover)}, do the takeover in ${destination}. Hosts may have to be deleted first, so run \`/moveout status\`, and follow the numbered steps that appear under *Follow-ups* in the thread once Moveout has seen the move-out.`,
+      `If no OCP lists ${formatClusters(awaitingTakeover)}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.`,
     );
   }
 

@@ -121,3 +121,14 @@ describe("the progress of an OCP's retirement", () => {
     expect(progress).toMatchObject({ done: 1, total: 1 });
   });
 });
+
+describe('a cluster that was handed off on its way to a target', () => {
+  it('is not done while no OCP has it, even if a user has closed the hand-off', () => {
+    const builder = buildRequest().approve().moveOut().end('handed-off').check({ ocps: [] });
+
+    expect(countProgress([builder.closeFollowUps({ kind: 'hand-off' })])).toMatchObject({
+      done: 0,
+      total: 1,
+    });
+  });
+});
