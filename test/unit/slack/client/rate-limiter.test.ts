@@ -4,7 +4,7 @@
  */
 import { WebAPIHTTPError, WebAPIRateLimitedError, WebClient } from '@slack/web-api';
 import { describe, expect, it, vi } from 'vitest';
-import { createMessageQueue } from '../../../../src/slack/client/rate-limiter.ts';
+import { createMessageQueue, type EditTarget } from '../../../../src/slack/client/rate-limiter.ts';
 import { now, runInVirtualTime } from '../../../support/system/virtual-time.ts';
 
 const LOST_RESPONSE = new WebAPIHTTPError(502, '', {});
@@ -23,10 +23,10 @@ function createQueue(...errors: Error[]) {
     return { text, blocks: [] };
   };
   return {
-    post: (text: string, { isUrgent = (): boolean => false } = {}) =>
-      queue.post('C1', toRenderer(text), '1.1', isUrgent),
-    edit: (text: string, { isUrgent = (): boolean => false } = {}) =>
-      queue.edit({ channel: 'C1', ts: '1.2', isUrgent }, toRenderer(text)),
+    post: (text: string, { getPriority = () => 'routine' }: Pick<EditTarget, 'getPriority'> = {}) =>
+      queue.post('C1', toRenderer(text), '1.1', getPriority),
+    edit: (text: string, { getPriority = () => 'routine' }: Pick<EditTarget, 'getPriority'> = {}) =>
+      queue.edit({ channel: 'C1', ts: '1.2', getPriority }, toRenderer(text)),
     stop: queue.stop,
     sent,
     callSlack,
@@ -100,9 +100,9 @@ describe('the order of the queue', () => {
       await Promise.all([
         post('first routine'),
         post('second routine'),
-        post('urgent from second 3', { isUrgent: () => now() > 3_000 }),
-        post('first urgent', { isUrgent: () => true }),
-        post('second urgent', { isUrgent: () => true }),
+        post('urgent from second 3', { getPriority: () => (now() > 3_000 ? 'urgent' : 'routine') }),
+        post('first urgent', { getPriority: () => 'urgent' }),
+        post('second urgent', { getPriority: () => 'urgent' }),
       ]);
 
       expect(sent).toEqual([
@@ -114,13 +114,17 @@ describe('the order of the queue', () => {
       ]);
     }));
 
-  it('puts an urgent edit before an earlier routine one', () =>
+  it('sends edits in the order of their priority', () =>
     runInVirtualTime(async () => {
       const { edit, sent } = createQueue();
 
-      await Promise.all([edit('routine'), edit('urgent', { isUrgent: () => true })]);
+      await Promise.all([
+        edit('low', { getPriority: () => 'low' }),
+        edit('routine'),
+        edit('urgent', { getPriority: () => 'urgent' }),
+      ]);
 
-      expect(sent).toMatchObject([{ text: 'urgent' }, { text: 'routine' }]);
+      expect(sent).toMatchObject([{ text: 'urgent' }, { text: 'routine' }, { text: 'low' }]);
     }));
 });
 

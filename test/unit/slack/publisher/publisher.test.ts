@@ -10,6 +10,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { createEngine } from '../../../../src/engine/engine.ts';
 import type { Engine } from '../../../../src/ports/engine.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
+import type { PriorityCheck } from '../../../../src/slack/client/rate-limiter.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
 import { DEFAULT_PUBLISHER_INTERVALS } from '../../../../src/slack/publisher/intervals.ts';
 import { createPublisher } from '../../../../src/slack/publisher/publisher.ts';
@@ -40,7 +41,7 @@ interface PublisherCase {
  *   mentions. An `event` is the reply to a stored event: the request for approval (GRACE), her approval (GRACE), or the
  *   result (ADA). A plain `reply` is the alert about an internal error.
  * - `DM to U0ADA`: a direct message. Its content is named only if it has both the result and the checklist.
- * - `urgent` or `routine`: whether the messages jump the queue.
+ * - `urgent`, `routine` or `low`: the priority of the messages.
  * - `again in 3 s`, `never again` or `failure`: when the publisher wants to run next, or that it has thrown.
  */
 function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
@@ -50,7 +51,7 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
   let isStalled = false;
   const calls: string[] = [];
 
-  async function receive(call: string, isUrgent?: () => boolean) {
+  async function receive(call: string, getPriority?: PriorityCheck) {
     if (condition === 'bug in a reply' && call.startsWith('post event')) {
       throw new TypeError('A bug.');
     }
@@ -58,7 +59,7 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
     const [, pattern = '', error] = /(?:^|; )([^;]+): (\w+)$/.exec(condition) ?? [];
     if (error && call.match(pattern)) throw new WebAPIPlatformError({ ok: false, error });
     isStalled = condition === 'stalls while queued';
-    const priority = isUrgent?.() ? 'urgent' : 'routine';
+    const priority = getPriority?.() ?? 'routine';
     isStalled = false;
     if (!calls.includes(priority)) calls.push(priority);
     calls.push(call);
@@ -111,25 +112,28 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
     },
     clients: { interactive: client, background: client },
   };
-  const publish = createPublisher(
-    slack,
-    {
-      post: async (_, render, threadTs, isUrgent) =>
-        receive(
-          `post ${threadTs && threadTs === cursor.card?.ts ? describeMessage(render()) : 'card'}`,
-          isUrgent,
-        ),
-      async edit({ ts, isUrgent }, render) {
-        const description = describeMessage(render());
-        await receive(`edit ${ts === cursor.card?.ts ? 'card' : description}`, isUrgent);
-        return { ok: true };
+  const start = () =>
+    createPublisher(
+      slack,
+      {
+        post: async (_, render, threadTs, getPriority) =>
+          receive(
+            `post ${threadTs && threadTs === cursor.card?.ts ? describeMessage(render()) : 'card'}`,
+            getPriority,
+          ),
+        async edit({ ts, getPriority }, render) {
+          const description = describeMessage(render());
+          await receive(`edit ${ts === cursor.card?.ts ? 'card' : description}`, getPriority);
+          return { ok: true };
+        },
+        stop() {},
       },
-      stop() {},
-    },
-    { monotonicClock: clock, timeouts: { ...timeouts, ...DEFAULT_PUBLISHER_INTERVALS } },
-  );
+      { monotonicClock: clock, timeouts: { ...timeouts, ...DEFAULT_PUBLISHER_INTERVALS } },
+    );
+  let publish = start();
   return async (nextCondition: string) => {
     condition = nextCondition;
+    if (condition === 'new process') publish = start();
     const outcome = await publish(builder.request.id).then(
       (time) => (time ? `again in ${(Number(time) - Date.parse(builder.now)) / 1_000} s` : 'never again'),
       () => 'failure',
@@ -380,6 +384,15 @@ describe('the pace of the publisher', () => {
                hand off, resume => routine
                5 min (stalls while queued) => urgent
                0 min (status throws) => urgent`,
+    },
+    {
+      title: "lets others go first while it repeats an ended request's messages after a restart",
+      shows: /urgent|routine|low/,
+      script: `approve, migrate, backups unknown => routine
+               5 min (new process) => routine
+               cancel => routine
+               5 min (new process) => low
+               5 min => routine`,
     },
   ]);
 });
