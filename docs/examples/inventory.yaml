@@ -20,7 +20,17 @@ clusters:
     status: STOPPED
     servers: [10.30.4.13, 10.30.5.11, 10.30.5.12]
 
+  # Applications reach this one through the OBProxy below.
+  - name: checkout
+    servers: [10.30.6.11, 10.30.6.12, 10.30.6.13]
+
+# An OBProxy may run on a host of its own, as here, or on a cluster's. Moveout tells you when to move it.
+proxyClusters:
+  - name: gateway
+    servers: [10.30.6.21]
+    serves: [checkout]
+
 # List a host only to say more about it. This one also runs OMS, so it stays in the old OCP.
 hosts:
   - innerIpAddress: 10.30.4.11
-    services: [{ type: OMS, name: oms_exports }] # An OBProxy has the type OB_PROXY.
+    services: [{ type: OMS, name: oms_exports }]

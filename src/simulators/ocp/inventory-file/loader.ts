@@ -1,7 +1,9 @@
 /** The initial data of a simulated OCP, loaded from a YAML or JSON file. */
 
 import { readFile } from 'node:fs/promises';
+import { isPlainObject } from 'es-toolkit';
 import { parseDocument } from 'yaml';
+import type * as z from 'zod';
 import { formatSystemError } from '../../../lib/errors.ts';
 import { tryParseJson } from '../../../ocp/http/response.ts';
 import { SetupError } from '../../../ports/errors.ts';
@@ -10,6 +12,10 @@ import { completeInventory } from './completion.ts';
 import { findInconsistencies } from './consistency.ts';
 import { formatFieldFix, formatInconsistency, formatIssue, formatSyntaxError } from './error-text.ts';
 import { inventoryFileSchema } from './schema.ts';
+
+const EXAMPLE_HINT = 'Start from docs/examples/inventory.yaml.';
+/** An entry with more unknown fields than this was pasted from elsewhere, and not mistyped. */
+const MAX_MISSPELLED_FIELDS = 3;
 
 /**
  * Loads an inventory file, and derives what it leaves out. The same content always gives the same inventory.
@@ -27,15 +33,28 @@ export async function loadInventory(file: string): Promise<Inventory> {
     );
   });
   const parsed = parseContent(subject, content);
-  if (parsed === null) throw new SetupError(`${subject} is empty. Start from docs/examples/inventory.yaml.`);
+  if (parsed === null) throw new SetupError(`${subject} is empty. ${EXAMPLE_HINT}`);
+  if (!(isPlainObject(parsed) && 'clusters' in parsed)) {
+    throw new SetupError(`${subject} has no section named "clusters". ${EXAMPLE_HINT}`);
+  }
 
   const { data, error } = inventoryFileSchema.safeParse(parsed, { error: formatFieldFix });
+  // zod reports an entry after those inside it, so the last one is an outermost one.
+  const pasted = error?.issues.findLast(isPastedEntry);
+  if (pasted !== undefined) {
+    const message = `It has many fields that Moveout does not know. A cluster needs only its name and servers. ${EXAMPLE_HINT}`;
+    throw createFieldError([formatIssue({ ...pasted, message })]);
+  }
   if (data === undefined) throw createFieldError(error.issues.map(formatIssue));
 
   const inventory = completeInventory(data);
   const inconsistencies = findInconsistencies(data, inventory);
   if (inconsistencies.length > 0) throw createFieldError(inconsistencies.map(formatInconsistency));
   return inventory;
+}
+
+function isPastedEntry(issue: z.core.$ZodIssue): boolean {
+  return issue.code === 'unrecognized_keys' && issue.keys.length > MAX_MISSPELLED_FIELDS;
 }
 
 function parseContent(subject: string, content: Buffer): unknown {

@@ -87,7 +87,7 @@ export type ClusterEntry = z.infer<typeof clusterSchema>;
 
 /** Any type is allowed, but a misspelled OBProxy would become an ordinary service. */
 const serviceTypeSchema = text.refine(
-  (type) => type === 'OB_PROXY' || !/^(ob.?)?proxy$/i.test(type),
+  (type) => type === 'OB_PROXY' || !/ob.?proxy|^(proxy|odp)([^a-z]|$)/i.test(type),
   'Did you mean OB_PROXY?',
 );
 
@@ -105,11 +105,15 @@ export type HostEntry = z.infer<typeof hostSchema>;
 
 const proxySchema = z.looseObject({
   name: text,
+  servers: z.array(address).min(1).optional(),
+  /** The clusters' names, or their keys if several have one name. */
+  serves: z.array(text).min(1).optional(),
   id: id.optional(),
   workMode: text.optional(),
   obproxies: z.array(z.looseObject({ ip: address, sqlPort: port })).optional(),
   obLinks: z.array(z.object({ clusterName: text, obClusterId: id })).optional(),
 });
+export type ProxyEntry = z.infer<typeof proxySchema>;
 
 /** Nothing is derived for a cluster that the OCP does not manage. */
 const unmanagedSchema = z.object({

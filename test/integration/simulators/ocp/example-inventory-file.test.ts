@@ -24,10 +24,10 @@ async function migrateWithPassword(cluster: string, password: string) {
 
 describe('the short example inventory', () => {
   it.each([
-    { keys: ['accounts:2001'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 11 },
-    { keys: ['accounts:2001'], hasNoTarget: true, outcome: 'moved-out', hostsLeft: 11 },
-    { keys: ['orders_dr:2003', 'orders:2002'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 8 },
-    { keys: ['reporting:2004'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 13 },
+    { keys: ['accounts:2001'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 15 },
+    { keys: ['accounts:2001'], hasNoTarget: true, outcome: 'moved-out', hostsLeft: 15 },
+    { keys: ['orders_dr:2003', 'orders:2002'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 12 },
+    { keys: ['reporting:2004'], hasNoTarget: false, outcome: 'migrated', hostsLeft: 17 },
   ] as const)('ends with $keys $outcome', async ({ keys, hasNoTarget, outcome, hostsLeft }) => {
     const inventory = await loadInventory('docs/examples/inventory.yaml');
 
@@ -38,6 +38,16 @@ describe('the short example inventory', () => {
 
       await waitAndExpect(story, [outcome]);
       expect(story.hz.state().hosts).toHaveLength(hostsLeft);
+    });
+  });
+
+  it('includes in the request an OBProxy that has its own host', async () => {
+    const inventory = await loadInventory('docs/examples/inventory.yaml');
+
+    await runStory({ inventory }, async (story) => {
+      const form = await fillForm(story.world, { migrations: [] }, [['checkout:2006']]);
+
+      expect(form.spec.proxies).toMatchObject([{ name: 'gateway' }]);
     });
   });
 });
