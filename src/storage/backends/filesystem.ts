@@ -5,7 +5,8 @@ import * as fs from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import PQueue from 'p-queue';
-import { getErrorCode, WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import { FILE_IN_USE_DELAYS_MS, isFileInUse } from '../../lib/file-in-use.ts';
+import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
 import { createLease, type LeaseOptions } from '../lease.ts';
 import type { StorageHandle } from '../storage-handle.ts';
@@ -13,9 +14,6 @@ import { createLeaseNotHeldError, withWriteVerification } from './backend.ts';
 import { ensurePrivateDirectory, STAGING_DIRECTORY, syncDirectory } from './filesystem-directories.ts';
 import { ignoreErrorCode, wrapDiskErrors } from './filesystem-errors.ts';
 import { createFilesystemLeaseStore } from './filesystem-lease.ts';
-
-const FILE_IN_USE_CODES = ['EPERM', 'EBUSY'];
-const RENAME_RETRY_DELAYS_MS = [10, 20, 50, 100, 200, 400, 800];
 
 /** Opens a directory as a storage backend with its leader lease. */
 export function openFilesystemStorage(directory: string, options: LeaseOptions): StorageHandle {
@@ -88,16 +86,15 @@ export function createFilesystemBackend(
 /**
  * Renames a staged file to its final path, and retries briefly while either file is in use.
  *
- * Windows refuses to replace a file that is open, for example in one of Moveout's own reads or in a virus scanner.
  * A retry cannot overwrite a new leader's data, because that leader first deletes the staged file.
  */
 async function replaceFile(stagingPath: string, finalPath: string): Promise<void> {
-  for (const delayMs of RENAME_RETRY_DELAYS_MS) {
+  for (const delayMs of FILE_IN_USE_DELAYS_MS) {
     try {
       await fs.rename(stagingPath, finalPath);
       return;
     } catch (error) {
-      if (!FILE_IN_USE_CODES.includes(getErrorCode(error))) throw error;
+      if (!isFileInUse(error)) throw error;
     }
 
     await sleep(delayMs);
