@@ -1,5 +1,6 @@
 /** Shared functions for reading and validating environment variables. */
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import * as z from 'zod';
 import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
@@ -61,6 +62,17 @@ export function normalizeEnv(env: Environment = process.env): Record<string, str
   return Object.fromEntries(
     entries.filter(([name, value]) => value !== '' && !isKubernetesServiceLink(name, value)),
   );
+}
+
+/**
+ * Returns the path in MOVEOUT_INVENTORY as the user means it. npm runs its scripts in the project's root, and keeps the
+ * directory in which the command was typed in INIT_CWD.
+ */
+export function locateInventory({
+  MOVEOUT_INVENTORY: file,
+  INIT_CWD: directory,
+}: Environment): string | undefined {
+  return file === undefined || directory === undefined ? file : resolve(directory, file);
 }
 
 /** Reads the file that a setting names, and yields its trimmed content. */

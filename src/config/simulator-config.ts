@@ -1,7 +1,13 @@
 /** Reads and validates the environment variables of `moveout simulate-ocp`. */
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
-import { createConfigError, createIntegerSchema, formatConfigIssues, normalizeEnv } from './env.ts';
+import {
+  createConfigError,
+  createIntegerSchema,
+  formatConfigIssues,
+  locateInventory,
+  normalizeEnv,
+} from './env.ts';
 
 const environmentSchema = z.object({
   OCP_HOST: z.string().default('127.0.0.1'),
@@ -21,5 +27,5 @@ export function readOcpServerConfig(): z.infer<typeof environmentSchema> {
   const env = normalizeEnv();
   const { data, error } = environmentSchema.safeParse(env);
   if (data === undefined) throw createConfigError('The OCP simulator', formatConfigIssues(error), env);
-  return data;
+  return { ...data, MOVEOUT_INVENTORY: locateInventory(env) };
 }

@@ -1,7 +1,7 @@
 /** The settings of Slack, the storage, the modes and monitoring. */
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { DAY_MS } from '../../../src/domain/schedule/calendar.ts';
@@ -339,5 +339,13 @@ describe('the startup error', () => {
       expect.stringContaining('OCP sh needs exactly one login'),
       expect.stringContaining('MOVEOUT_CHANNEL is not set'),
     ]);
+  });
+});
+
+describe('the inventory file', () => {
+  it('is looked up in the directory in which the user has typed `npm start`', () => {
+    const config = loadConfig({ MOVEOUT_INVENTORY: 'mine.yaml', INIT_CWD: resolve('docs') });
+
+    expect(config.inventory).toBe(resolve('docs', 'mine.yaml'));
   });
 });
