@@ -5,7 +5,9 @@
  * For the cluster `loyalty`, it exits with code 3.
  */
 
-import { resolve } from 'node:path';
+import { chmod, copyFile, mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fillRequestForm, selectClusters, startAppHarness, waitForForm } from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
@@ -13,9 +15,14 @@ import { clickCardAction, waitForCardAction } from '../support/slack/card-driver
 import { FIELDS } from '../support/slack/ids.ts';
 import { skipWithout } from '../support/system/system-features.ts';
 
-const app = await startAppHarness({
-  env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/e2e/password-command.sh') },
-});
+// The test runs a copy, because a checkout may have lost its executable bits.
+const directory = await mkdtemp(join(tmpdir(), 'moveout-test-'));
+afterAll(() => rm(directory, { recursive: true }));
+const command = join(directory, 'password-command.sh');
+await copyFile('test/e2e/password-command.sh', command);
+await chmod(command, 0o700);
+
+const app = await startAppHarness({ env: { MOVEOUT_PASSWORD_COMMAND: command } });
 afterAll(() => app.stop());
 const { ada, grace } = app;
 

@@ -21,7 +21,8 @@ import { type AppHarness, startAppHarness } from '../support/app/app-harness.ts'
 import { openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 import { RELEASE_DATA } from '../support/storage/release-data.ts';
 
-const versions = await readdir(RELEASE_DATA.directory);
+const entries = await readdir(RELEASE_DATA.directory, { withFileTypes: true });
+const versions = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
 const readableVersions = versions.filter(
   (version) =>
     Number(readFileSync(join(RELEASE_DATA.directory, version, 'version'), 'utf8')) === FORMAT_VERSION,
