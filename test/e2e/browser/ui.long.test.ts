@@ -237,6 +237,21 @@ describe("the simulator's page", () => {
     },
   );
 
+  pageTest('scrolls to the newest message when the user sends something', async ({ page }) => {
+    await harness.call('chat.postMessage', {
+      channel: 'C0ONCALL',
+      text: buildMany(80, () => 'Older').join('\n'),
+    });
+    await page.getByText('Older').evaluate((node) => node.scrollIntoView({ block: 'start' }));
+
+    const composer = page.getByRole('textbox', { name: /^Message/ });
+    await composer.fill('Just sent');
+    await composer.press('Enter');
+
+    const message = await page.getByText('Just sent').boundingBox();
+    expect(message?.y).toBeLessThan((await composer.boundingBox())?.y ?? 0);
+  });
+
   pageTest('keeps the scroll position while later messages arrive, grow and shrink', async ({ page }) => {
     const channel = 'C0ONCALL';
     const toLines = (label: string, count: number) => buildMany(count, () => label).join('\n');

@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { SimulatedChannel } from '../shared/protocol.ts';
 import { MessageList } from './message.tsx';
@@ -88,7 +88,7 @@ function Composer({ label, thread }: { label: string; thread?: string }) {
   const { error, setError, send } = useAction();
   const [draft, setDraft] = useState('');
   const readOnlyReason = getReadOnlyReason(channel, workspace.me.id);
-  const submit = async (event: Event) => {
+  const submit = async (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const text = draft.trim();
     if (text === '') return;
@@ -97,6 +97,8 @@ function Composer({ label, thread }: { label: string; thread?: string }) {
       return setError('Slash commands do not work in threads. Run it in the channel.');
     }
     setDraft('');
+    // The message or the answer appears at the bottom, where `scrollTop` is zero.
+    event.currentTarget.parentElement?.querySelector('.scroller')?.scrollTo({ top: 0 });
     const request = { as: workspace.me.id, channel: channel.id, thread_ts: thread, text };
     const { ok } = await send(isCommand ? 'command' : 'post', request);
     if (!ok) setDraft((current) => current || text);
