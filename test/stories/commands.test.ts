@@ -6,6 +6,7 @@
 import { WebAPIPlatformError } from '@slack/web-api';
 import { assert, describe, expect, it, vi } from 'vitest';
 import { ACTION_FAILURES } from '../../src/slack/text/errors.ts';
+import { formatUnknownRequest } from '../../src/slack/text/usage.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { buildClick } from '../support/slack/button-finder.ts';
 import { BUTTONS, CHANNEL, FIELDS } from '../support/slack/ids.ts';
@@ -57,6 +58,7 @@ describe('a command with a name', () => {
       // Without an open request, `status` names the last one, repeats the name, or suggests similar clusters.
       expect(await listFound('status loyalty')).toEqual([ended]);
       expect(await listFound('status MO-000000')).toEqual(['MO-000000', helpHint]);
+      expect(await slack.ask('status MO-000000')).toContain(formatUnknownRequest('MO-000000'));
       expect(await listFound('status orders:1003')).toEqual(['orders:1003']);
       expect(await listFound('status ordrs')).toEqual(orders);
 

@@ -32,3 +32,7 @@ export function formatTypoHint(commands: readonly string[]): string {
   const pointer = 'Run `/moveout help` to see all commands.';
   return names.length === 0 ? pointer : `Did you mean ${disjunction.format(names)}? ${pointer}`;
 }
+
+export function formatUnknownRequest(id: string): string {
+  return `There is no request with the ID ${formatCode(id)}.`;
+}
