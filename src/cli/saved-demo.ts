@@ -24,8 +24,8 @@ export interface SavedDemo {
 }
 
 /** Each inventory has its own directory, so that an earlier demo never hides an edit. Creates nothing. */
-export function locateSavedDemo(dataDirectory: string, inventoryHash: string): SavedDemo {
-  const directory = resolve(dataDirectory, `demo-${inventoryHash}`);
+export function locateSavedDemo(savedDemosDirectory: string, inventoryHash: string): SavedDemo {
+  const directory = resolve(savedDemosDirectory, `demo-${inventoryHash}`);
   return { directory, isContinued: existsSync(join(directory, VERSION_FILE)) };
 }
 

@@ -33,7 +33,7 @@ export async function runVerify({ location: givenLocation, isSigning }: VerifyOp
     const config = loadConfig(env);
     secrets = [...secrets, ...config.secrets];
 
-    const isIntact = await verify(config, givenLocation ?? config.data, isSigning);
+    const isIntact = await verify(config, givenLocation ?? config.storageLocation, isSigning);
     process.exitCode = isIntact ? 0 : 1;
   } catch (error) {
     process.stderr.write(createMasker(secrets)(`${formatError(error)}\n`));

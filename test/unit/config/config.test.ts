@@ -27,7 +27,7 @@ describe('the mode', () => {
       approvals: 1,
       approvalTtlMs: DAY_MS,
       calendar: { timezone: 'UTC' },
-      data: './data',
+      storageLocation: './data',
       metricsHost: '127.0.0.1',
       logLevel: 'info',
       // Plain text instead of JSON keeps the Slack simulator's URL in view.
@@ -177,7 +177,7 @@ describe('the storage', () => {
     const url = 'mysql://moveout@tenant%23c:p%40ss@db:2881/moveout?ssl={"rejectUnauthorized":true}';
 
     expect(loadChangedConfig({ MOVEOUT_DATABASE_URL: url, MOVEOUT_DATA_DIR: '/x' })).toMatchObject({
-      data: url,
+      storageLocation: url,
       warnings: [],
     });
   });
@@ -189,7 +189,7 @@ describe('the storage', () => {
       MOVEOUT_DATABASE_URL: 'mysql://db/moveout',
     });
 
-    expect(config.data).toBe(join('/x', 'example'));
+    expect(config.storageLocation).toBe(join('/x', 'example'));
   });
 
   it("rejects a URL as the directory, because its password would become part of a directory's name", () => {

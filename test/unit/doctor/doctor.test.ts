@@ -125,7 +125,7 @@ describe('the checks of the storage', () => {
 describe('a user outside the channel', () => {
   it('sees only the Slack checks, because the others name OCPs and storage locations', () => {
     const checks = createDoctorChecks({
-      config: { ...loadConfig({}), data: 'mysql://db/moveout' },
+      config: { ...loadConfig({}), storageLocation: 'mysql://db/moveout' },
       slack: createSlackStandIn(),
       backend: createMemoryBackend(),
       ocps: [createHealthyOcp('hz')],
