@@ -99,15 +99,13 @@ function toMigrationSpecs(form: FormModel, prompts: TakeoverPrompts | undefined)
   });
 }
 
-/**
- * Lists the clusters that must never be taken over without their proxyro password, even if the stored one is lost.
- * Only a requester who omits that password has confirmed that there is no OBProxy.
- */
-function listPossiblyProxied(
-  { possiblyProxiedKeys, unlinked }: TakeoverPrompts,
-  values: FormValues,
-): string[] {
-  return [...possiblyProxiedKeys, ...unlinked.filter((key) => !values.clustersWithoutProxyro?.includes(key))];
+/** Lists the clusters that must never be taken over without their proxyro password, even if the stored one is lost. */
+function listPossiblyProxied(prompts: TakeoverPrompts, values: FormValues): string[] {
+  // A cluster without a link may still have an OBProxy. Only a requester who omits its password confirms that it has none.
+  const confirmedWithoutProxy = values.clustersWithoutProxyro ?? [];
+  const unconfirmed = prompts.unlinked.filter((key) => !confirmedWithoutProxy.includes(key));
+
+  return [...prompts.possiblyProxiedKeys, ...unconfirmed];
 }
 
 /** Returns the request that submitting the form now would create, for estimates and warnings. */
