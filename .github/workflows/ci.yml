@@ -13,7 +13,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 env:
-  # A test that needs a database server or the browser fails without it, instead of being skipped.
+  # A check that needs a database server, the browser or a validator fails without it, instead of being skipped.
   REQUIRE_TEST_PROGRAMS: 1
 
 jobs:
@@ -92,6 +92,36 @@ jobs:
             sleep 1
           done
           curl --fail --silent --show-error "http://127.0.0.1:$MOVEOUT_LOCAL_PORT/"
+
+  deploy:
+    name: Deployment files
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - uses: mamba-org/setup-micromamba@v2
+      # The script downloads Prometheus's package, and cannot update the lists without root.
+      - run: sudo apt-get update
+      - run: .ci/check-deploy
+
+  audit:
+    name: Known vulnerabilities
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      # `--include` replaces the list in .npmrc, which would override `--omit`.
+      - run: npm audit --omit=dev --include=prod
 
   image:
     name: Container image
