@@ -24,8 +24,9 @@ export function chooseRunMode(
   { isFresh }: { readonly isFresh: boolean },
 ): RunMode {
   if (isPractice) {
-    if (isFresh)
+    if (isFresh) {
       throw new SetupError('--fresh is only for the demo. Remove it: practice mode saves nothing anyway.');
+    }
     return { kind: 'practice', slack };
   }
 
