@@ -390,7 +390,7 @@ describe('the pace of the publisher', () => {
       shows: /urgent|routine|low/,
       script: `approve, migrate, backups unknown => routine
                5 min (new process) => routine
-               cancel => routine
+               cancel, 1 min (new process) => routine
                5 min (new process) => low
                5 min => routine`,
     },
