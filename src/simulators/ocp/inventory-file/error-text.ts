@@ -26,19 +26,18 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
 const CONSISTENCY_FIXES = {
   duplicate: 'Change or remove one of them.',
   'duplicate-server': 'List each host once, even if it runs several observers of this cluster.',
-  'duplicate-cluster': 'If they are two clusters, give each its own ID, as in "obClusterId: 2001".',
+  'duplicate-cluster': 'If they are two clusters, add a different obClusterId, which is a number, to each.',
   'no-servers': 'Add its addresses, as in "servers: [10.30.1.11]".',
   'servers-and-zones': 'It has both servers and zones. Remove one of them.',
   'servers-and-obproxies': 'It has both servers and obproxies. Remove one of them.',
   'serves-and-links': 'It has both serves and obLinks. Remove one of them.',
-  'idle-proxy':
-    'This OBProxy serves no cluster, so no rehearsal would include it. Name its clusters, as in "proxyClusters: [{ name: gateway, servers: [10.30.6.21], serves: [accounts] }]".',
   'ambiguous-cluster': 'Several clusters have this name. Add the obClusterId, as in accounts:2001.',
   'standby-of-standby': 'That cluster is a standby too. Name a primary.',
   'primary-as-standby': 'This cluster has the type PRIMARY. Remove type or standbyOf.',
   'unknown-standby': 'No cluster matches. Remove it, and add standbyOf to the standby.',
   'unknown-tenant': "The cluster has no such tenant. Add it to the cluster's tenants.",
-  'unknown-address': 'No cluster has this server. Correct the address, or give a separate host a name.',
+  'unknown-address':
+    'No cluster or OBProxy has this server. Correct the address, or give a separate host a name.',
   'unknown-host': 'The host at this address has another ID. Remove hostId.',
 };
 
@@ -85,6 +84,12 @@ export function formatIssue({ path, message }: z.core.$ZodIssue): string {
 export function formatInconsistency(problem: Inconsistency): string {
   if ('firstPath' in problem) {
     return `${problem.path}: It repeats ${problem.firstPath}. ${CONSISTENCY_FIXES[problem.kind]}`;
+  }
+  if (problem.kind === 'idle-proxy') {
+    const example = problem.isListed
+      ? 'serves: [accounts]'
+      : `proxyClusters: [{ name: ${problem.name}, serves: [accounts] }]`;
+    return `${problem.path}: This OBProxy serves no cluster, so no request would include it. Name its clusters, as in "${example}".`;
   }
   if (problem.kind === 'unknown-cluster') {
     const fix = suggest(problem.written, problem.known) ?? 'Name another cluster of this file.';

@@ -13,7 +13,7 @@ import { findInconsistencies } from './consistency.ts';
 import { formatFieldFix, formatInconsistency, formatIssue, formatSyntaxError } from './error-text.ts';
 import { inventoryFileSchema } from './schema.ts';
 
-const EXAMPLE_HINT = 'Start from docs/examples/inventory.yaml.';
+const EXAMPLE_FILE = 'docs/examples/inventory.yaml';
 /** An entry with more unknown fields than this was pasted from elsewhere, and not mistyped. */
 const MAX_MISSPELLED_FIELDS = 3;
 
@@ -33,16 +33,16 @@ export async function loadInventory(file: string): Promise<Inventory> {
     );
   });
   const parsed = parseContent(subject, content);
-  if (parsed === null) throw new SetupError(`${subject} is empty. ${EXAMPLE_HINT}`);
+  if (parsed === null) throw new SetupError(`${subject} is empty. Start from ${EXAMPLE_FILE}.`);
   if (!(isPlainObject(parsed) && 'clusters' in parsed)) {
-    throw new SetupError(`${subject} has no section named "clusters". ${EXAMPLE_HINT}`);
+    throw new SetupError(`${subject} has no section named "clusters". Start from ${EXAMPLE_FILE}.`);
   }
 
   const { data, error } = inventoryFileSchema.safeParse(parsed, { error: formatFieldFix });
   // zod reports an entry after those inside it, so the last one is an outermost one.
   const pasted = error?.issues.findLast(isPastedEntry);
   if (pasted !== undefined) {
-    const message = `It has many fields that Moveout does not know. A cluster needs only its name and servers. ${EXAMPLE_HINT}`;
+    const message = `It has many fields that Moveout does not know. Keep only those that ${EXAMPLE_FILE} shows.`;
     throw createFieldError([formatIssue({ ...pasted, message })]);
   }
   if (data === undefined) throw createFieldError(error.issues.map(formatIssue));

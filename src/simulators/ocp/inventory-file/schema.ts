@@ -103,7 +103,7 @@ const hostSchema = z.strictObject({
 });
 export type HostEntry = z.infer<typeof hostSchema>;
 
-const proxySchema = z.looseObject({
+const proxySchema = z.strictObject({
   name: text,
   servers: z.array(address).min(1).optional(),
   /** The clusters' names, or their keys if several have one name. */

@@ -51,7 +51,7 @@ const MISTAKES: [flaw: string, content: string | Buffer, expected: string][] = [
   ['no servers', 'clusters: [{ name: shop }]', 'clusters[0]: Add its addresses'],
   ['servers and zones', `${SHOP}  zones: [{ name: a, servers: [10.0.0.2] }]`, 'both servers and zones'],
   ['a repeated ID', PAIR.replaceAll('- name', '- id: 1\n  name'), 'repeats clusters[0].id'],
-  ['a repeated name', PAIR.replace('other', 'shop'), 'its own ID'],
+  ['a repeated name', PAIR.replace('other', 'shop'), 'a different obClusterId'],
   ['a repeated server', PAIR.replace('0.2', '0.1'), 'repeats clusters[1].servers[0]. List each host once'],
   ['a repeated host', `${HOST}- innerIpAddress: 10.0.0.1`, 'repeats hosts[0].innerIpAddress'],
   ['a misspelled primary', `${PAIR}  standbyOf: shopp`, 'Did you mean shop?'],
@@ -61,7 +61,7 @@ const MISTAKES: [flaw: string, content: string | Buffer, expected: string][] = [
   [
     'an OBProxy that only its own host names',
     `${SHOP}${PROXY_HOST}  name: a`,
-    'hosts[0].services: This OBProxy',
+    'proxyClusters: [{ name: front, serves: [accounts] }]',
   ],
   ['an OBProxy of a misspelled cluster', `${SHOP}${PROXY}  serves: [shopp]`, 'Did you mean shop?'],
   [
@@ -70,8 +70,13 @@ const MISTAKES: [flaw: string, content: string | Buffer, expected: string][] = [
     'serves[0]: Several clusters',
   ],
   ['an OBProxy without servers', `${SHOP}proxyClusters: [{ name: a, serves: [shop] }]`, 'Add its addresses'],
+  ['a misspelled field of an OBProxy', `${SHOP}${PROXY}  serve: [shop]`, 'Did you mean serves?'],
   ['servers and obproxies', `${SHOP}${PROXY}  obproxies: []`, 'both servers and obproxies'],
-  ['serves and obLinks', `${SHOP}${PROXY}  serves: [shop]\n  obLinks: []`, 'both serves and obLinks'],
+  [
+    'serves and obLinks',
+    `${SHOP}${PROXY}  serves: [shop]\n  obLinks: [{ clusterName: shop, obClusterId: 2001 }]`,
+    'both serves and obLinks',
+  ],
   [
     "an OBProxy's package name",
     `${HOST}  services: [{ type: obproxy-ce, name: a }]`,
@@ -156,8 +161,8 @@ describe('an inventory file', () => {
     },
     { title: 'has its own host', content: `${PAIR}${PROXY}  serves: [shop]`, ip: '10.0.0.9' },
     {
-      title: 'its own host names too',
-      content: `${SHOP}${PROXY_HOST}${PROXY}  serves: [shop]`,
+      title: 'its own host names, once the refusal has been followed',
+      content: `${SHOP}${PROXY_HOST}  name: a\nproxyClusters: [{ name: front, serves: [shop] }]`,
       ip: '10.0.0.9',
     },
     {
