@@ -2,8 +2,8 @@ import type { Config } from '../config/config.ts';
 import { SetupError } from '../ports/errors.ts';
 
 /**
- * How Moveout runs. Only `workspace` has the configured storage, so a request from any other mode can never migrate a
- * real cluster. Without `slack`, the Slack simulator is used.
+ * How Moveout runs. Only `workspace` has the configured storage, so a real installation never resumes a request
+ * from a demo or a practice run. Without `slack`, the Slack simulator is used.
  */
 export type RunMode =
   | {

@@ -97,7 +97,7 @@ function Composer({ label, thread }: { label: string; thread?: string }) {
       return setError('Slash commands do not work in threads. Run it in the channel.');
     }
     setDraft('');
-    // The message or the answer appears at the bottom, where `scrollTop` is zero.
+    // The list is laid out in reverse, so `top: 0` is its bottom, where the answer will appear.
     event.currentTarget.parentElement?.querySelector('.scroller')?.scrollTo({ top: 0 });
     const request = { as: workspace.me.id, channel: channel.id, thread_ts: thread, text };
     const { ok } = await send(isCommand ? 'command' : 'post', request);
