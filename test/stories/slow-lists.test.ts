@@ -42,7 +42,7 @@ describe('a target whose cluster list takes 12 seconds', () => {
 
       await story.click('roll-back');
 
-      expect(story.world.journal.list('click').at(-1)).toMatchObject({ waivedOcps: [] });
+      expect(story.world.journal.list('confirm').at(-1)).toMatchObject({ waivedOcps: [] });
       await waitAndExpect(story, ['rolled-back'], { minutes: 10 });
     }));
 

@@ -134,4 +134,17 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 60, do: 'click', button: 'retry' },
     ],
   },
+
+  // Seed 28430550. An operator goes on without bj, and the storage keeps that decision but loses its acknowledgment. The
+  // waiver counts although the click gets no answer (`neverCausesTwoManagers`).
+  'follows a waiver whose write was not acknowledged': {
+    setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', endpoints: 'precheck', seconds: 100 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'approved', after: 70, do: 'remove-ocp', ocp: 'bj' },
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+      { on: 'stalled', after: 20, do: 'storage', mode: 'unacknowledged', seconds: 50 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -13,7 +13,7 @@ Error.stackTraceLimit = 0;
 /** Counts the steps that happened, except for a click without its button, or a console action that nothing allowed. */
 function countEffectiveSteps({ journal }: World): number {
   return journal.list('step').filter(({ action, at }) => {
-    if (action.do === 'click') return journal.list('click').some(({ clickedAt }) => clickedAt === at);
+    if (action.do === 'click') return journal.list('confirm').some(({ clickedAt }) => clickedAt === at);
     if (action.do !== 'console' && action.do !== 'proxy') return true;
     return journal.list(action.do).some((entry) => entry.action === action.action && entry.at >= at);
   }).length;

@@ -53,13 +53,14 @@ interface EntryFields {
   };
   /** A user has received a file. */
   file: { readonly user: string; readonly name: string };
-  /** Moveout has answered a click. `waivedOcps` are the unreachable OCPs that the confirmation named. */
+  /** A user has submitted a confirmation, which named these unreachable OCPs. Its answer may be lost. */
+  confirm: { readonly requestId: string; readonly waivedOcps: readonly string[]; readonly clickedAt: number };
+  /** Moveout has answered a click. */
   click: {
     readonly requestId: string;
     readonly button: ActionKind;
     readonly user: UserName;
     readonly result: string;
-    readonly waivedOcps: readonly string[];
     readonly clickedAt: number;
   };
   /** Moveout has answered `/moveout status hz`. */

@@ -25,19 +25,14 @@ export function neverCausesTwoManagers(
   if (call !== 'takeOver') return true;
   const { key, request } = subject;
   const raceStart = now() - getRaceWindowMs(world);
-  const clicks = world.journal.list('click').filter(({ requestId }) => requestId === request.id);
+  const decisions = world.journal.list('confirm').filter(({ requestId }) => requestId === request.id);
   const wasKilled = (from: number, until: number) =>
     world.journal
       .list('process')
       .some((entry) => entry.state === 'killed' && entry.at >= from && entry.at < until);
-  // A click is missing from the journal if Moveout was killed before it could respond.
-  const unanswered = listEvents(subject, world, 'recovery-chosen').filter(({ at }) =>
-    wasKilled(at, at + 5_000),
-  );
   const sightings = listEvents(subject, world, 'sightings-changed').flatMap(({ event }) => event.sightings);
-  const decisions = [...clicks, ...unanswered.map(({ event }) => event)];
   return listOcpsWith(before, key, 'managed', 'arriving').every((other) => {
-    if (other === ocp || decisions.some(({ waivedOcps }) => waivedOcps?.includes(other))) return true;
+    if (other === ocp || decisions.some(({ waivedOcps }) => waivedOcps.includes(other))) return true;
     // A response is lost if Moveout is killed before it has received and stored it.
     const isStored = sightings.some((sighting) => sighting.ocp === other && sighting.cluster === key);
     const listedAt = world.network
