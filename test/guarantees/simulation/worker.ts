@@ -3,6 +3,7 @@
 import { parentPort } from 'node:worker_threads';
 import type { Scenario } from '../../support/world/scenario.ts';
 import type { World } from '../../support/world/world.ts';
+import { listReceivedConfirmations } from './confirmations.ts';
 import { generateScenario } from './generator.ts';
 import { simulate } from './simulation.ts';
 import type { Result } from './sweep.ts';
@@ -13,7 +14,9 @@ Error.stackTraceLimit = 0;
 /** Counts the steps that happened, except for a click without its button, or a console action that nothing allowed. */
 function countEffectiveSteps({ journal }: World): number {
   return journal.list('step').filter(({ action, at }) => {
-    if (action.do === 'click') return journal.list('confirm').some(({ clickedAt }) => clickedAt === at);
+    if (action.do === 'click') {
+      return listReceivedConfirmations(journal).some(({ clickedAt }) => clickedAt === at);
+    }
     if (action.do !== 'console' && action.do !== 'proxy') return true;
     return journal.list(action.do).some((entry) => entry.action === action.action && entry.at >= at);
   }).length;

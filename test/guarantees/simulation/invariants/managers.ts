@@ -4,6 +4,7 @@ import { MINUTE, now } from '../../../support/system/virtual-time.ts';
 import type { Entry } from '../../../support/world/journal.ts';
 import { findRecord, listOcpsWith } from '../../../support/world/presence.ts';
 import type { World } from '../../../support/world/world.ts';
+import { listReceivedConfirmations } from '../confirmations.ts';
 import {
   getRaceWindowMs,
   hadOcpFault,
@@ -25,7 +26,9 @@ export function neverCausesTwoManagers(
   if (call !== 'takeOver') return true;
   const { key, request } = subject;
   const raceStart = now() - getRaceWindowMs(world);
-  const decisions = world.journal.list('confirm').filter(({ requestId }) => requestId === request.id);
+  const decisions = listReceivedConfirmations(world.journal).filter(
+    ({ requestId }) => requestId === request.id,
+  );
   const wasKilled = (from: number, until: number) =>
     world.journal
       .list('process')
