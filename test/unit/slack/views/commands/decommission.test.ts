@@ -9,6 +9,7 @@ import type { MigrationRequest } from '../../../../../src/domain/request/request
 import type { EngineContext } from '../../../../../src/engine/context.ts';
 import { assessOcp } from '../../../../../src/engine/follow-up/ocp-assessment.ts';
 import type { OcpClient } from '../../../../../src/ports/ocp-client.ts';
+import type { SkipHandler } from '../../../../../src/ports/storage.ts';
 import { renderSelectAllButton } from '../../../../../src/slack/form/view.ts';
 import { PHASE_ICONS } from '../../../../../src/slack/text/icons.ts';
 import { renderDecommissionReport } from '../../../../../src/slack/views/commands/decommission.ts';
@@ -47,10 +48,14 @@ async function loadReport({
     monotonicClock: clock,
     ocps: [ocp, { name: 'sh', listClusters: async () => targetClusters }],
     requestStore: {
-      listActive: async () => (active ? [active] : []),
-      listEnded: async () => (archived ? [archived] : []),
-      hasSkippedActive: () => damaged === 'active',
-      hasSkippedArchived: () => damaged === 'archived',
+      async listActive(onSkip: SkipHandler) {
+        if (damaged === 'active') onSkip(new Error('damaged'));
+        return active ? [active] : [];
+      },
+      async listEnded(_limit: number, _cluster: undefined, onSkip: SkipHandler) {
+        if (damaged === 'archived') onSkip(new Error('damaged'));
+        return archived ? [archived] : [];
+      },
     },
   } as unknown as EngineContext;
   return {
