@@ -13,6 +13,8 @@ import {
 } from '../../../support/ocp/stub-server.ts';
 
 const KEY = 'Correct-horse-7';
+/** The shortest encrypted text that is likely: an initialization vector and one AES block, in Base64. */
+const CIPHER = Buffer.alloc(32, 0xfb).toString('base64');
 /** Its name is unsafe both in a URL and as a file name. */
 const SHOP = { ocp: 'hz', id: 5, name: 'shop/a&b', obClusterId: 1001 };
 /** The configured endpoint. Its leading `//` must not be taken for a host name. */
@@ -20,7 +22,7 @@ const credentialExport = { path: '//own/{clusterId}?name={clusterName}&id={obClu
 
 describe('an export through the configured endpoint', () => {
   it('fills the cluster into the path, sorts the query for the signature, and sends the key in the body', async () => {
-    const { ocp, requests, requestBodies } = await stubOcp(replyWithText(200, 'cipher'), {
+    const { ocp, requests, requestBodies } = await stubOcp(replyWithText(200, CIPHER), {
       credentialExport,
     });
 
@@ -32,13 +34,23 @@ describe('an export through the configured endpoint', () => {
 
   it('returns the file unchanged, under a safe name', async () => {
     // Only a `<` at the beginning would make it a web page.
-    const { ocp } = await stubOcp(replyWithText(200, 'cipher<'), { credentialExport });
+    const { ocp } = await stubOcp(replyWithText(200, `${CIPHER}<`), { credentialExport });
 
     // The name has the cluster's name, with `_` for each unsafe character, and its OceanBase ID.
     expect(await ocp.exportCredentials(SHOP, KEY)).toEqual({
       name: 'shop_a_b-1001-credentials.osf',
-      bytes: Buffer.from('cipher<'),
+      bytes: Buffer.from(`${CIPHER}<`),
     });
+  });
+
+  it.each([
+    { format: 'binary data', file: Buffer.from([0x50, 0x4b, 0xff, 0x00]) },
+    { format: 'hex digits', file: Buffer.from('9f'.repeat(32)) },
+    { format: 'a table with encrypted passwords', file: Buffer.from(`user,password\nroot,${CIPHER}\n`) },
+  ])("accepts $format, because the real file's format is unknown", async ({ file }) => {
+    const { ocp } = await stubOcp((response) => void response.end(file), { credentialExport });
+
+    expect((await ocp.exportCredentials(SHOP, KEY)).bytes).toEqual(file);
   });
 
   it('makes a manual export unnecessary', async () => {
@@ -56,19 +68,26 @@ describe('an export that returns no encrypted file', () => {
       reply: replyWithError(500, KEY, KEY),
       outcome: 'rejected',
     },
-    // These responses are complete, but an encrypted file is not JSON, not empty and not HTML.
-    { response: 'a JSON envelope', reply: replyWithData({}), outcome: 'rejected' },
+    // These responses are complete, but an encrypted file is not JSON, not empty, not HTML and not plain text.
+    { response: 'a JSON envelope', reply: replyWithData({ traceId: CIPHER }), outcome: 'rejected' },
     { response: 'JSON null', reply: replyWithJson(200, null), outcome: 'rejected' },
     { response: 'an empty body', reply: replyWithText(200, ''), outcome: 'rejected' },
-    { response: 'a web page', reply: replyWithText(200, '\n<html></html>'), outcome: 'rejected' },
+    { response: 'a web page', reply: replyWithText(200, `\n<html>${CIPHER}</html>`), outcome: 'rejected' },
+    { response: 'a refusal in plain text', reply: replyWithText(200, 'Access denied'), outcome: 'rejected' },
+    { response: 'a refusal in Chinese', reply: replyWithText(200, '拒绝访问'), outcome: 'rejected' },
+    {
+      response: 'a readable table',
+      reply: replyWithText(200, 'cluster,tenant,user,password\nshop,sys,root,Hunter-2\n'),
+      outcome: 'rejected',
+    },
     {
       // Anyone could open such a file.
       response: 'a file that contains the key',
-      reply: replyWithText(200, `secret=${KEY}`),
+      reply: replyWithText(200, `${CIPHER} secret=${KEY}`),
       outcome: 'rejected',
     },
     // Only HTTP 200 can bring a file, and redirects are not followed.
-    { response: 'a redirect', reply: replyWithText(302, 'Found'), outcome: 'rejected' },
+    { response: 'a redirect', reply: replyWithText(302, CIPHER), outcome: 'rejected' },
     { response: "a gateway's error page", reply: replyWithText(500), outcome: 'unknown' },
     { response: 'a dropped connection', reply: dropConnection, outcome: 'unknown' },
     // OCP refuses such a call before it does anything.
