@@ -19,6 +19,7 @@ import {
 } from '../support/stories/ocp-variation.ts';
 import { waitAndExpect } from '../support/stories/story.ts';
 import { type Conditions, runTrial, type Trial } from '../support/stories/trial.ts';
+import { getEndpoint } from '../support/world/inventory.ts';
 
 const PAIR: Conditions = { requests: [{ migrations: ['orders'] }] };
 const STILL_MANAGED = 'The cluster is managed by another OCP.';
@@ -271,5 +272,86 @@ describe('hosts with different SSH ports', () => {
       await trial.sh.updateState((state) => ({ ...state, hosts: [...state.hosts, ...odd] }));
 
       await finishRequest(trial, await trial.openForm());
+    }));
+});
+
+describe('SSH ports that have all changed since the request', () => {
+  async function requestAndChangePorts(trial: Trial) {
+    await trial.complete(await trial.openForm());
+    await trial.hz.updateState((state) => ({
+      ...state,
+      hosts: state.hosts.map((host) => ({ ...host, sshPort: 2222 })),
+    }));
+    return trial.decide('approve');
+  }
+
+  it('keep the cluster in the source, and a new request takes it over with the new port', () =>
+    runTrial({}, async (trial) => {
+      const { problems } = await requestAndChangePorts(trial);
+      expect(problems).toMatchObject([
+        { code: 'request-outdated', failure: { cause: { code: 'ssh-port-changed' } } },
+      ]);
+      expect(trial.listOperations()).toEqual([]);
+
+      await trial.decide('cancel');
+      await finishRequest(trial, await trial.openForm());
+      expect(trial.sh.state().hosts.at(-1)).toMatchObject({ sshPort: 2222 });
+    }));
+
+  it('do not block a plain move-out', () =>
+    runTrial({ hasSingleOcp: true }, async (trial) => {
+      expect(await requestAndChangePorts(trial)).toMatchObject({ phase: 'completed' });
+    }));
+
+  it('do not block a target that already has the hosts', () =>
+    runTrial({}, async (trial) => {
+      const idleHosts = trial.hz
+        .state()
+        .hosts.map((host) => ({ ...host, status: 'AVAILABLE', services: [] }));
+      await trial.sh.updateState((state) => ({ ...state, hosts: [...state.hosts, ...idleHosts] }));
+
+      expect(await requestAndChangePorts(trial)).toMatchObject({ phase: 'completed' });
+    }));
+});
+
+describe('what only delays a takeover', () => {
+  /** Requests and approves a cluster. The form and the card must both have a warning that contains `name`. */
+  async function approveDespiteWarning(trial: Trial, cluster: string, name: string) {
+    const warning = new RegExp(`⚠️.*${name}`);
+    const form = await trial.openForm(cluster);
+    expect(form.text()).toMatch(warning);
+
+    expect(await trial.complete(form)).toBeUndefined();
+    await trial.waitMinutes(1);
+    expect(trial.readCard()).toMatch(warning);
+    expect(trial.readCard()).not.toContain('checks have passed');
+    return trial.decide('approve');
+  }
+
+  it.each([
+    { title: 'with a target', hasSingleOcp: false, notRunning: [] },
+    { title: 'with one OCP', hasSingleOcp: true, notRunning: [{ name: 'payments' }] },
+  ])('is a warning for a stopped server of a running cluster, $title', ({ hasSingleOcp, notRunning }) =>
+    runTrial({ hasSingleOcp }, async (trial) => {
+      const { address } = getEndpoint('payments:1001');
+      trial.vary({ 'hz .*servers': patchRows(({ ip }) => ip === address && { status: 'STOPPED' }) });
+
+      const status = await approveDespiteWarning(trial, 'payments', address);
+      expect(status).toMatchObject({ phase: 'completed', takeover: { notRunning } });
+    }),
+  );
+
+  it('is a warning for a lone standby without a target, which is taken over after its primary', () =>
+    runTrial({ ...PAIR, hasSingleOcp: true }, async (trial) => {
+      await approveDespiteWarning(trial, 'orders:1003', 'orders:1002');
+      expect(trial.listStates()).toEqual(['moved-out']);
+
+      await finishRequest(trial, await trial.openForm('orders:1002'), 'moved-out');
+      await trial.useConsole('sh', 'takeover');
+      await trial.useConsole('sh', 'takeover');
+      expect(trial.sh.state().clusters.slice(1)).toMatchObject([
+        { obClusterId: 1002 },
+        { obClusterId: 1003 },
+      ]);
     }));
 });

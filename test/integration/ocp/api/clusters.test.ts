@@ -489,3 +489,22 @@ describe("an OCP's remaining resources", () => {
     expect(error.outcome).toBe('unknown');
   });
 });
+
+describe("an OBServer's status", () => {
+  it.each<{ status: unknown; stoppedServers: string[] }>([
+    { status: 'STOPPED', stoppedServers: ['b'] },
+    { status: 'UNAVAILABLE', stoppedServers: ['b'] },
+    { status: 'PROCESS_STOPPED', stoppedServers: ['b'] },
+    { status: 'SERVICE_STOPPED', stoppedServers: ['b'] },
+    { status: 'SOMETHING_NEW', stoppedServers: [] },
+    { status: undefined, stoppedServers: [] },
+    { status: 4, stoppedServers: [] },
+  ])('of $status makes the stopped servers $stoppedServers', async ({ status, stoppedServers }) => {
+    const servers = [
+      { ip: 'a', status: 'RUNNING' },
+      { ip: 'b', status },
+    ];
+
+    expect(await fetchShop({ [SERVERS]: servers })).toMatchObject({ stoppedServers });
+  });
+});
