@@ -51,7 +51,10 @@ describe("the demo's note that a follow-up only needs to be confirmed", () => {
     expect(formatDemoNote(['credential-import'], { ...view, isDemo: false })).toBeUndefined();
   });
 
-  it("is not added to backups that are off, which users can fix in the demo's OCP panel", () => {
-    expect(formatDemoNote(['backups-off'], { ...view, isDemo: true })).toBeUndefined();
-  });
+  it.each(['backups-off', 'backup-setup', 'unmanaged', 'hand-off'] as const)(
+    "is not added to %s, which users can carry out in the demo's OCP panel",
+    (kind) => {
+      expect(formatDemoNote([kind], { ...view, isDemo: true })).toBeUndefined();
+    },
+  );
 });
