@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { StorageError } from '../../src/ports/errors.ts';
 import { waitAndExpect } from '../support/stories/story.ts';
 import { type Conditions, runTrial, type Trial } from '../support/stories/trial.ts';
+import { MINUTE } from '../support/system/virtual-time.ts';
 import { addProxy, confirmProxy, LOGISTICS, PROXY_NAME, TWO_CLUSTERS } from './proxy-steps.ts';
 
 const SINGLE_OCP: Conditions = { requests: [{ migrations: TWO_CLUSTERS.clusters }], hasSingleOcp: true };
@@ -67,6 +68,16 @@ describe('a request whose read fails', () => {
       repair();
       expect(await trial.complete(await trial.openForm('logistics'))).toBeUndefined();
       expect(await trial.decide('approve')).toMatchObject({ phase: 'completed' });
+    }));
+
+  it('is still paused after a long downtime, once it can be read', () =>
+    runTrial({}, async (trial) => {
+      const repair = failReads(trial, await trial.request({ startsInMinutes: 30 }));
+      await trial.restart(20 * MINUTE);
+
+      repair();
+      await trial.restart();
+      expect(trial.getStatus().pause).toMatchObject({ reason: 'downtime' });
     }));
 
   it('keeps its source from being shut down, even if the next read succeeds', () =>

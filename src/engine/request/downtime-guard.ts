@@ -2,6 +2,7 @@
 
 import { isPending } from '../../domain/migration/migration.ts';
 import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
+import { ignoreDamagedRecord } from '../../ports/errors.ts';
 import type { EngineContext } from '../context.ts';
 import { appendEvents } from './event-writer.ts';
 
@@ -34,7 +35,7 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
 
   const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;
   if (wasDown) {
-    for (const request of await requestStore.listActive()) {
+    for (const request of await requestStore.listActive(ignoreDamagedRecord)) {
       await appendEvents(engine, request, {
         decide: (current) => ({
           kind: 'allowed',
@@ -44,7 +45,7 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
     }
   }
 
-  // The heartbeat comes last. If a pause cannot be stored, the next attempt still sees the downtime.
+  // The heartbeat comes last. If a request cannot be read or paused, the next attempt still sees the downtime.
   await heartbeatStore.write(now.toISOString());
   return wasDown;
 }
