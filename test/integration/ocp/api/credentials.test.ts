@@ -14,7 +14,7 @@ import {
 
 const KEY = 'Correct-horse-7';
 /** The shortest encrypted text that is likely: an initialization vector and one AES block, in Base64. */
-const CIPHER = Buffer.alloc(32, 0xfb).toString('base64');
+const CIPHER = 'q3Zr+8Lw0TnVh/1sKe9YbD4uXo2MfA7cJi5GpR6yWtE=';
 /** Its name is unsafe both in a URL and as a file name. */
 const SHOP = { ocp: 'hz', id: 5, name: 'shop/a&b', obClusterId: 1001 };
 /** The configured endpoint. Its leading `//` must not be taken for a host name. */
@@ -74,6 +74,14 @@ describe('an export that returns no encrypted file', () => {
     { response: 'an empty body', reply: replyWithText(200, ''), outcome: 'rejected' },
     { response: 'a web page', reply: replyWithText(200, `\n<html>${CIPHER}</html>`), outcome: 'rejected' },
     { response: 'a refusal in plain text', reply: replyWithText(200, 'Access denied'), outcome: 'rejected' },
+    {
+      response: 'a refusal with a long path and a trace ID',
+      reply: replyWithText(
+        200,
+        'Access denied: /api/v2/ob/clusters/1000002/credentials/export traceId=123e4567-e89b-12d3-a456-426614174000',
+      ),
+      outcome: 'rejected',
+    },
     { response: 'a refusal in Chinese', reply: replyWithText(200, '拒绝访问'), outcome: 'rejected' },
     {
       response: 'a readable table',
