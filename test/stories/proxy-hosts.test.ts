@@ -5,7 +5,7 @@
 
 import { expect, it } from 'vitest';
 import { waitAndExpect } from '../support/stories/story.ts';
-import { runTrial, type Trial } from '../support/stories/trial.ts';
+import { type Conditions, runTrial, type Trial } from '../support/stories/trial.ts';
 import { readTopic } from '../support/world/slack.ts';
 import {
   addProxy,
@@ -16,6 +16,19 @@ import {
   TWO_CLUSTERS,
   takeOverProxy,
 } from './proxy-steps.ts';
+
+const SINGLE_OCP: Conditions = { requests: [{ migrations: TWO_CLUSTERS.clusters }], hasSingleOcp: true };
+
+/** Requests both clusters, moves the OBProxy out, and takes `coupons` over. Returns the paused request's ID. */
+async function pauseAfterCoupons(trial: Trial): Promise<string> {
+  await addProxy(trial, { serves: ['coupons'], onHostOf: LOGISTICS });
+  const id = await trial.request({ hasCanary: true });
+  await trial.waitMinutes(1);
+  await trial.hz.moveProxiesOut([PROXY_NAME]);
+  await waitAndExpect(trial, ['moved-out', 'open']);
+  await trial.useConsole('sh', 'takeover');
+  return id;
+}
 
 async function resumeAndRetry(trial: Trial): Promise<void> {
   await trial.cause({ do: 'fail-task', ocp: 'hz' });
@@ -35,22 +48,17 @@ it.each<{ title: string; moveLogisticsOut: (trial: Trial) => Promise<unknown> }>
   { title: 'a retry of its task', moveLogisticsOut: resumeAndRetry },
   { title: 'a new request', moveLogisticsOut: cancelAndSchedule },
 ])(
-  "makes an OBProxy's takeover wait for the cluster on its host, which moves out after $title",
+  "tells users to wait for the cluster on an OBProxy's host, which moves out after $title",
   ({ moveLogisticsOut }) =>
-    runTrial({ requests: [{ migrations: TWO_CLUSTERS.clusters }], hasSingleOcp: true }, async (trial) => {
-      await addProxy(trial, { serves: ['coupons'], onHostOf: LOGISTICS });
-      const id = await trial.request({ hasCanary: true });
-      await trial.waitMinutes(1);
-      await trial.hz.moveProxiesOut([PROXY_NAME]);
-      await waitAndExpect(trial, ['moved-out', 'open']);
-      await trial.useConsole('sh', 'takeover');
+    runTrial(SINGLE_OCP, async (trial) => {
+      const id = await pauseAfterCoupons(trial);
 
       const procedure = trial.world.slack.messages.find(
         (message) => readTopic(message)?.kind === 'proxy-procedure',
       );
       const [earlierSteps, takeoverStep] = procedure?.blocks.split('*Take it over*') ?? [];
       expect(earlierSteps).not.toContain(LOGISTICS);
-      expect(takeoverStep).toContain(`\`${LOGISTICS}\`, wait for that cluster too`);
+      expect(takeoverStep).toContain(`must wait for \`${LOGISTICS}\``);
       expect(trial.readCard()).toContain('Step 5');
 
       await moveLogisticsOut(trial);
@@ -63,3 +71,17 @@ it.each<{ title: string; moveLogisticsOut: (trial: Trial) => Promise<unknown> }>
       await confirmProxy(trial, id);
     }),
 );
+
+it('keeps the host if that cluster was to stay, and is requested again after step 6', () =>
+  runTrial(SINGLE_OCP, async (trial) => {
+    await pauseAfterCoupons(trial);
+    await trial.decide('cancel');
+    await takeOverProxy(trial, 'sh');
+    await confirmProxy(trial);
+
+    expect(await trial.complete(await trial.openForm('logistics'))).toBeUndefined();
+    expect(await trial.decide('approve')).toMatchObject({
+      phase: 'completed',
+      hosts: { retained: [{ name: 'logistics-c1' }] },
+    });
+  }));

@@ -314,7 +314,7 @@ describe('SSH ports that have all changed since the request', () => {
     }));
 });
 
-describe('what only delays a takeover', () => {
+describe('the form and the card', () => {
   /** Requests and approves a cluster. The form and the card must both have a warning that contains `name`. */
   async function approveDespiteWarning(trial: Trial, cluster: string, name: string) {
     const warning = new RegExp(`⚠️.*${name}`);
@@ -331,7 +331,7 @@ describe('what only delays a takeover', () => {
   it.each([
     { title: 'with a target', hasSingleOcp: false, notRunning: [] },
     { title: 'with one OCP', hasSingleOcp: true, notRunning: [{ name: 'payments' }] },
-  ])('is a warning for a stopped server of a running cluster, $title', ({ hasSingleOcp, notRunning }) =>
+  ])('warn about a stopped server of a running cluster, $title', ({ hasSingleOcp, notRunning }) =>
     runTrial({ hasSingleOcp }, async (trial) => {
       const { address } = getEndpoint('payments:1001');
       trial.vary({ 'hz .*servers': patchRows(({ ip }) => ip === address && { status: 'STOPPED' }) });
@@ -341,7 +341,7 @@ describe('what only delays a takeover', () => {
     }),
   );
 
-  it('is a warning for a lone standby without a target, which is taken over after its primary', () =>
+  it('warn about a lone standby without a target, which is taken over after its primary', () =>
     runTrial({ ...PAIR, hasSingleOcp: true }, async (trial) => {
       await approveDespiteWarning(trial, 'orders:1003', 'orders:1002');
       expect(trial.listStates()).toEqual(['moved-out']);
