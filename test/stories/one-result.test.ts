@@ -146,6 +146,7 @@ describe.each(CASES)('after $title', ({ hasSingleOcp, leaveSource, before, after
       await takeOver(trial);
       for (const text of Object.values(await expectResult(trial, after)))
         expect(text).not.toMatch(ASKS_FOR_TAKEOVER);
+      expect(trial.readCard()).not.toContain('Finish the manual');
       expect(trial.listFollowUps().includes('hand-off')).toBe(before === 'handed-off');
 
       for (const kind of trial.listFollowUps()) await trial.closeFollowUps(kind);
@@ -202,6 +203,6 @@ describe("the thread's final message, which is never edited,", () => {
       const text = toText(findReply(trial, 'event')?.blocks);
       expect(text).toContain('loyalty-a1 was kept');
       // Only the procedure can say which hosts the takeover needs deleted.
-      expect(text).not.toContain('do not delete');
+      expect(text).toContain('do not delete it unless');
     }));
 });

@@ -85,6 +85,22 @@ describe('a hand-off that someone has finished', () => {
     expect(listAwaitedClusters(PROXY, status)).toEqual([]);
   });
 
+  it('completes a batch of move-outs without a warning, although its hosts were not seen gone', () => {
+    const builder = buildRequest({ ...THREE_MIGRATIONS, target: undefined }).approve();
+    builder
+      .moveOut({ deletesHosts: false })
+      .end('handed-off')
+      .check({ ocps: ['sh'] });
+
+    const { status } = builder.resume().nextMigration().migrateRest();
+
+    expect(status).toMatchObject({
+      phase: 'completed',
+      severity: 'none',
+      hosts: { undeleted: [{ id: 11 }] },
+    });
+  });
+
   it('no longer has a pending step', () => {
     const builder = handOff().check({ ocps: [] });
 
