@@ -345,3 +345,19 @@ describe('a failure in a command', () => {
     }),
   );
 });
+
+describe('an OCP without clusters', () => {
+  it('is listed as empty, unless the query is about something else or it cannot be read', () =>
+    runTrial({ isTargetEmpty: true }, async ({ slack, vary, waitMinutes }) => {
+      const listEmptyOcps = async (command: string) =>
+        (await slack.ask(command)).match(/\w+(?= · No clusters)/g) ?? [];
+
+      expect(await listEmptyOcps('list')).toEqual(['sh']);
+      expect(await listEmptyOcps('list SH')).toEqual(['sh']);
+      expect(await listEmptyOcps('list payments')).toEqual([]);
+
+      vary({ 'sh GET .*ob/clusters': rejectAsBusy });
+      await waitMinutes(1);
+      expect(await listEmptyOcps('list')).toEqual([]);
+    }));
+});
