@@ -28,7 +28,7 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
     return `OCP ${name}'s certificate was issued for another host (${code}). Use the certificate's host name in ${urlSetting}.`;
   }
   if (CERTIFICATE_ERROR_PATTERN.test(code)) {
-    return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the certificate of its issuer (the CA's, not the server's own), and check ${urlSetting}.`;
+    return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the root CA's certificate and any intermediate ones, or with the server's own if it is self-signed. Also check ${urlSetting}.`;
   }
 
   // The remaining errors may come from the proxy as well as from OCP.

@@ -72,7 +72,7 @@ const REFUSED_TUNNEL = /Proxy response \((\d+)\)/;
 function formatNetworkAdvice(cause: Error): string {
   const code = getErrorCode(cause);
   if (UNTRUSTED_CERTIFICATE.test(code)) {
-    return `Slack's TLS certificate is not trusted (${code}), probably because a proxy inspects the traffic. Set NODE_EXTRA_CA_CERTS to a file with that proxy's CA certificate.`;
+    return `Slack's TLS certificate is not trusted (${code}), probably because a proxy inspects the traffic. Set NODE_EXTRA_CA_CERTS to a file with that proxy's root CA certificate.`;
   }
   if (isTlsHandshakeCode(code)) {
     return `The TLS handshake with Slack or its proxy failed (${code}). That port may serve plain http, so check the scheme and port in HTTPS_PROXY and SLACK_API_URL.`;

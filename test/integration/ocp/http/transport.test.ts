@@ -153,7 +153,7 @@ describe('a connection that fails', () => {
       serverCert: cert,
       trustedCert: undefined,
       host: 'localhost',
-      advice: /OCP_HZ_CA_FILE/,
+      advice: /OCP_HZ_CA_FILE.*root CA.*intermediate.*self-signed/,
     },
     {
       title: 'sends nothing, and suggests a renewal, if the certificate has expired',
