@@ -62,7 +62,7 @@ function parseContent(subject: string, content: Buffer): unknown {
   if (content.includes(0)) throw new SetupError(`${subject} is not UTF-8 text. Save it as UTF-8.`);
 
   // At this level, the parser prints no warning. At `silent`, it would also overlook a second document.
-  const document = parseDocument(content.toString(), { logLevel: 'error' });
+  const document = parseDocument(content.toString(), { logLevel: 'error', merge: true });
   const [problem] = [...document.errors, ...document.warnings];
   if (problem !== undefined) throw new SetupError(`${subject} ${formatSyntaxError(problem)}`);
 

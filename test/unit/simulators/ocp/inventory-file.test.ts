@@ -91,6 +91,14 @@ const MISTAKES: [flaw: string, content: string | Buffer, expected: string][] = [
 ];
 
 describe('an inventory file', () => {
+  it("may copy an entry's fields with YAML's merge key", async () => {
+    const first = '- &first { name: shop, status: STOPPED, servers: [10.0.0.1] }';
+
+    const { clusters } = await load(`clusters:\n${first}\n- <<: *first\n  name: crm\n  servers: [10.0.0.2]`);
+
+    expect(clusters).toMatchObject([{ name: 'shop' }, { name: 'crm', status: 'STOPPED' }]);
+  });
+
   it.each(MISTAKES)('is rejected without quoting a value, for %s', async (_flaw, content, expected) => {
     const message = await load(content).catch(String);
 
