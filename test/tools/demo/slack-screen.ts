@@ -43,14 +43,20 @@ export async function showFormIntro({ view }: ModalDriver): Promise<void> {
   );
 }
 
-/** Shows each filled field with the value that the form will submit. Hints and unselected options are left out. */
+/** Shows each filled field with the value that the form will submit. Of the unselected options, it shows only hosts. */
 export async function showFilledFields(reader: UserDriver, form: ModalDriver): Promise<void> {
   const { users } = await reader.fetchWorkspace();
-  for (const { block, blockId, actionId } of listStatefulElements(form.view.blocks)) {
+  for (const { block, blockId, actionId, element } of listStatefulElements(form.view.blocks)) {
     const state = form.values[blockId]?.[actionId] ?? {};
     const userIds = [state.selected_users].flat();
+    const selected = filterObjects(state.selected_options);
+    const boxes =
+      blockId === FIELDS.hosts && element.type === 'checkboxes' ? filterObjects(element.options) : selected;
+    const selectedValues = selected.map(({ value }) => value);
     const choices = [
-      ...filterObjects(state.selected_options).map(({ text }) => `[x] ${getVisibleText(text)}`),
+      ...boxes.map(
+        ({ text, value }) => `[${selectedValues.includes(value) ? 'x' : ' '}] ${getVisibleText(text)}`,
+      ),
       ...filterObjects([state.selected_option ?? null]).map(({ text }) => `${getVisibleText(text)} ▾`),
       ...users.filter(({ id }) => userIds.includes(id)).map(({ name }) => `@${name} ▾`),
     ];
