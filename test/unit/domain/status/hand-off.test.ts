@@ -85,20 +85,17 @@ describe('a hand-off that someone has finished', () => {
     expect(listAwaitedClusters(PROXY, status)).toEqual([]);
   });
 
-  it('completes a batch of move-outs without a warning, although its hosts were not seen gone', () => {
+  it('completes a batch of move-outs, which is a warning only while follow-ups are open', () => {
     const builder = buildRequest({ ...THREE_MIGRATIONS, target: undefined }).approve();
     builder
       .moveOut({ deletesHosts: false })
       .end('handed-off')
       .check({ ocps: ['sh'] });
 
-    const { status } = builder.resume().nextMigration().migrateRest();
+    builder.resume().nextMigration().migrateRest();
 
-    expect(status).toMatchObject({
-      phase: 'completed',
-      severity: 'none',
-      hosts: { undeleted: [{ id: 11 }] },
-    });
+    expect(builder.status).toMatchObject({ phase: 'completed', severity: 'warning' });
+    expect(builder.closeFollowUps().status).toMatchObject({ phase: 'completed', severity: 'none' });
   });
 
   it('no longer has a pending step', () => {
