@@ -144,8 +144,9 @@ describe.each(CASES)('after $title', ({ hasSingleOcp, leaveSource, before, after
       for (const text of [card, status, clusterStatus, summary]) expect(text).toMatch(ASKS_FOR_TAKEOVER);
 
       await takeOver(trial);
-      for (const text of Object.values(await expectResult(trial, after)))
+      for (const text of Object.values(await expectResult(trial, after))) {
         expect(text).not.toMatch(ASKS_FOR_TAKEOVER);
+      }
       expect(trial.readCard()).not.toContain('Finish the manual');
       expect(trial.listFollowUps().includes('hand-off')).toBe(before === 'handed-off');
 
