@@ -9,6 +9,8 @@ import {
   explainStaleRecord,
   findMissingPassword,
   findPrecheckFailure,
+  findStatusFailure,
+  hasDefaultProxyro,
   isConclusive,
   type PrecheckResult,
   type PrecheckStage,
@@ -154,6 +156,28 @@ describe('the cluster that responds to the precheck', () => {
   });
 });
 
+describe("the cluster's status in the source, which decides after an incomplete precheck", () => {
+  it('passes a running cluster', () => {
+    expect(findStatusFailure({ ...PAYMENTS_CLUSTER, status: 'RUNNING' })).toBeUndefined();
+  });
+
+  it.each(['UNAVAILABLE', 'STOPPED'])('refuses a cluster that is %s', (status) => {
+    expect(findStatusFailure({ ...PAYMENTS_CLUSTER, status })).toEqual({
+      cause: { code: 'not-running', ocp: 'hz', cluster: PAYMENTS, status },
+    });
+  });
+});
+
+describe('the default password of proxyro', () => {
+  it.each<{ title: string; obVersion: string | undefined; hasDefault: boolean }>([
+    { title: 'exists before OceanBase 4.0', obVersion: '3.2.4.0', hasDefault: true },
+    { title: 'does not exist from OceanBase 4.0 on', obVersion: '4.2.1.0', hasDefault: false },
+    { title: 'is not assumed for an unknown version', obVersion: undefined, hasDefault: false },
+  ])('$title', ({ obVersion, hasDefault }) => {
+    expect(hasDefaultProxyro(buildClusterSpec({ obVersion }))).toBe(hasDefault);
+  });
+});
+
 describe('the hosts through which the precheck is tried', () => {
   // Zone 1 and zone 2 each give an online host. The third place goes to the other online one.
   it('are at most three: one of each zone first, and online ones before offline ones', () => {
@@ -203,7 +227,7 @@ describe('the settings with which an OCP adds the hosts that it does not know', 
   const secrets = { hosts: { sh: { credentialId: 3, hostTypeId: 5 }, bj: { credentialId: 4 } } };
   const resolveSettings = (ocp: string, unknownHosts: string[]) => {
     const result = resolveNewHostParams(ocp, clusterSpec, buildPrecheckResult({ unknownHosts }), secrets);
-    return result.kind === 'resolved' ? result.params : result.failure;
+    return result.kind === 'failed' ? result.failure : result.params;
   };
 
   it('are not needed if it knows every host', () => {
