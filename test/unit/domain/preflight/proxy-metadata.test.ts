@@ -35,6 +35,18 @@ describe('the check of an OBProxy for a metadata cluster', () => {
     { missing: 'its links', proxy: 'silent', code: 'proxy-links-unreported' },
     { missing: 'its entry in the list', proxy: 'hidden', code: 'proxy-links-unreported' },
   ])('waits for $missing', ({ proxy, code }) => {
-    expect(findMetadataBlocker(proxy, facts)).toMatchObject({ isUnread: true, failure: { cause: { code } } });
+    expect(findMetadataBlocker(proxy, facts)).toMatchObject({
+      level: 'blocker',
+      isUnread: true,
+      failure: { cause: { code } },
+    });
+  });
+
+  it('waits for an unreadable OBProxy list', () => {
+    expect(findMetadataBlocker('shop', { ...facts, proxies: undefined })).toMatchObject({
+      level: 'blocker',
+      isUnread: true,
+      failure: { cause: { code: 'proxy-links-unreported' } },
+    });
   });
 });
