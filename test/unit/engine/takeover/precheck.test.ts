@@ -92,6 +92,7 @@ describe('trying one host after another', () => {
     });
 
     expect(result).toMatchObject({
+      kind: 'passed',
       params: {
         address: '10.0.0.3',
         // This is the SQL port of every example host.
@@ -146,8 +147,17 @@ describe('trying one host after another', () => {
       responses: [PROBABLY_WRONG_PASSWORD, RECORD_EXISTS],
     });
 
-    expect(result).toMatchObject({ failure: { cause: { code: 'stale-record' } } });
+    expect(result).toMatchObject({ kind: 'failed', failure: { cause: { code: 'stale-record' } } });
     expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it('fails although OCP has no objection if it must add a host, and no SSH credential is stored', async () => {
+    const { result } = await runPrecheckWith({ responses: [{ ...VALID, unknownHosts: ['10.0.0.2'] }] });
+
+    expect(result).toMatchObject({
+      kind: 'failed',
+      failure: { cause: { code: 'ssh-credential-missing', hosts: ['10.0.0.2'] } },
+    });
   });
 
   it('throws at once if a call is not even sent, because another host would not help', async () => {
@@ -280,7 +290,7 @@ describe('the password command', () => {
     });
 
     // A missing root password counts as a wrong one. The code is the command's.
-    expect(result).toMatchObject({ failure: { kind: 'wrong-password', code: 'sealed' } });
+    expect(result).toMatchObject({ kind: 'failed', failure: { kind: 'wrong-password', code: 'sealed' } });
     expect(secrets).toEqual({});
   });
 });

@@ -4,6 +4,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
+import type { ClusterSpec } from '../../../../src/domain/cluster/cluster-spec.ts';
 import type { ClusterWarning } from '../../../../src/domain/cluster/warning.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import { addSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
@@ -174,6 +175,60 @@ describe('a password command that knows only the root passwords', () => {
     expect(result.wrongPasswords).toMatchObject([
       { cluster: PAYMENTS, account: 'root@sys', isOmitted: false },
     ]);
+  });
+});
+
+describe('a precheck that is incomplete, because the source still manages the cluster', () => {
+  const origin = { kind: 'form', spec: EXAMPLE_SPEC } as const;
+  const secrets = { 'proxyro@sys': { [PAYMENTS]: 'entered' } };
+
+  async function checkPayments(cluster: Partial<ClusterSpec>, input: Partial<SecretCheck>) {
+    const { check, sh } = await prepareCheck();
+    sh.precheckTakeover = async () => ({
+      valid: false,
+      objections: [{ kind: 'still-managed' }],
+      unknownHosts: [],
+    });
+    return check({ migrations: [[{ ...PAYMENTS_SPEC, ...cluster }]], ...input });
+  }
+
+  it('passes a running cluster with a warning', async () => {
+    const result = await checkPayments({ status: 'RUNNING' }, { origin, secrets });
+
+    expect(result).toMatchObject({
+      migrations: [[{ warnings: [{ code: 'precheck-incomplete', ocp: 'sh' }] }]],
+      wrongPasswords: [],
+      rejections: [],
+    });
+  });
+
+  it('rejects an unavailable cluster in the form', async () => {
+    const { rejections } = await checkPayments({ status: 'UNAVAILABLE' }, { origin, secrets });
+
+    expect(rejections).toMatchObject([
+      { cluster: PAYMENTS, failure: { cause: { code: 'not-running', ocp: 'hz', status: 'UNAVAILABLE' } } },
+    ]);
+  });
+
+  it('requires the proxyro password in the form', async () => {
+    const { wrongPasswords } = await checkPayments({ obVersion: '4.0.0.0' }, { origin });
+
+    expect(wrongPasswords).toMatchObject([{ cluster: PAYMENTS, account: 'proxyro@sys', isOmitted: true }]);
+  });
+
+  it('requires no proxyro password before OceanBase 4.0', async () => {
+    const result = await checkPayments({ obVersion: '3.2.4.0' }, { origin });
+
+    expect(result).toMatchObject({ wrongPasswords: [], rejections: [] });
+  });
+
+  it('requires neither a running cluster nor the proxyro password in a recovery action', async () => {
+    const result = await checkPayments(
+      { status: 'UNAVAILABLE' },
+      { secrets: { 'root@sys': CORRECT_PASSWORDS } },
+    );
+
+    expect(result).toMatchObject({ wrongPasswords: [], rejections: [] });
   });
 });
 
