@@ -257,6 +257,18 @@ describe("the source's host list", () => {
       }),
       effects: [LOOKS_AGAIN],
     },
+    {
+      title: 'may be empty once the hosts of both clusters were deleted',
+      given: withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY_OCP }, ...MOVE_OUT_EVENTS, {
+        type: 'host-deletion-requested',
+        hosts: [
+          { cluster: REPLICA, name: 'orders-12' },
+          { cluster: PAYMENTS, name: 'payments-a1' },
+        ],
+        hasOnlyTheseHosts: true,
+      }),
+      effects: ['hosts-deleted'],
+    },
     // A move-out saves the backup strategies, which it destroys, then stores its intent, and is then sent.
     {
       title: 'is expected to be emptied by a move-out that deletes its only host',

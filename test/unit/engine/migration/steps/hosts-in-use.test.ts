@@ -34,7 +34,11 @@ async function runStep(situation: StepSituation, listEnded = listHistory) {
 }
 
 describe('a host that only another request knows to be in use', () => {
-  const retention = expect.objectContaining({ type: 'hosts-retained', hosts: [IDLE_HOST.name] });
+  const retention = expect.objectContaining({
+    type: 'hosts-retained',
+    hosts: [IDLE_HOST.name],
+    reason: { code: 'in-use' },
+  });
 
   it('has that service in the form', async () => {
     const { engine, hz } = await createIdleEngine();
