@@ -216,6 +216,17 @@ describe('a cluster that is seen in no OCP after a sighting in a third one', () 
     expect(listClusterStates(builder)).toEqual([{ phase: 'moving-out', management: UNKNOWN_MANAGER }]);
   });
 
+  it('has an unknown manager if only one of two OCPs that had it is silent', () => {
+    const builder = buildRequest().approve().start().startTask('move-out');
+    builder.record({
+      type: 'sightings-changed',
+      sightings: [{ ocp: 'sh', cluster: PAYMENTS }, ...sightingInBj.sightings],
+    });
+    builder.observe({ locations: { [PAYMENTS]: 'none' }, inconclusiveOcps: ['bj'] });
+
+    expect(listClusterStates(builder)).toEqual([{ phase: 'moving-out', management: UNKNOWN_MANAGER }]);
+  });
+
   it('is unmanaged if the silent OCP is not the one that had it', () => {
     const builder = buildRequest().approve().start().startTask('move-out').record(sightingInBj);
     builder.observe({ locations: { [PAYMENTS]: 'none' }, inconclusiveOcps: ['sh'] });
@@ -400,6 +411,13 @@ describe('a cluster whose migration has ended', () => {
     const builder = buildRequest().approve().atMinute(1).migrate();
     builder.atMinute(3).check({ ocps: [] });
     builder.atMinute(4).check({ ocps: [] });
+
+    expect(listManagement(builder)).toEqual([{ kind: 'unmanaged', since: isoAtMinute(3) }]);
+  });
+
+  it('is unmanaged from the first check that finds it in no OCP, if it had returned to the source', () => {
+    const builder = buildRequest().approve().atMinute(1).moveOut().end('rolled-back');
+    builder.atMinute(3).check({ ocps: [] });
 
     expect(listManagement(builder)).toEqual([{ kind: 'unmanaged', since: isoAtMinute(3) }]);
   });

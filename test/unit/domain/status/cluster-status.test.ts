@@ -5,8 +5,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { getClusterLabel } from '../../../../src/domain/status/cluster-status.ts';
+import type { ClusterStatus } from '../../../../src/domain/status/status.ts';
 import { buildTask } from '../../../support/domain/clusters.ts';
-import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import {
   buildClusterSpec,
   CARDS,
@@ -117,6 +118,99 @@ describe("a cluster's label", () => {
   });
 });
 
+describe('the takeover that a request without a target leaves to its users', () => {
+  const approve = () => buildRequest({ target: undefined }).approve();
+  const handOff = () => approve().moveOut().end('handed-off');
+  const confirm = () => approve().migrate().closeFollowUps({ kind: 'unmanaged' });
+
+  it.each<{ title: string; history: RequestBuilder; takeoverState: ClusterStatus['takeoverState'] }>([
+    { title: 'is needed after the move-out', history: approve().migrate(), takeoverState: 'needed' },
+    {
+      title: 'is needed after a hand-off once no OCP lists the cluster',
+      history: handOff().check({ ocps: [] }),
+      takeoverState: 'needed',
+    },
+    { title: 'is confirmed once a user says so', history: confirm(), takeoverState: 'confirmed' },
+    {
+      title: 'is confirmed once another OCP lists the cluster',
+      history: approve()
+        .migrate()
+        .check({ ocps: ['bj'] }),
+      takeoverState: 'confirmed',
+    },
+    {
+      title: 'has no state if the cluster is back in the source',
+      history: approve()
+        .migrate()
+        .check({ ocps: ['hz'] }),
+      takeoverState: undefined,
+    },
+    {
+      title: 'has no state if the cluster is back in the source after a confirmation',
+      history: confirm().check({ ocps: ['hz'] }),
+      takeoverState: undefined,
+    },
+    {
+      title: 'has no state if both the source and another OCP list the cluster',
+      history: approve()
+        .migrate()
+        .check({ ocps: ['bj', 'hz'] }),
+      takeoverState: undefined,
+    },
+    {
+      title: 'has no state after a hand-off while the location is unknown',
+      history: handOff(),
+      takeoverState: undefined,
+    },
+    {
+      title: 'has no state for a cluster that was not migrated, even if another OCP lists it',
+      history: approve()
+        .end('not-migrated')
+        .check({ ocps: ['bj'] }),
+      takeoverState: undefined,
+    },
+    {
+      title: 'does not exist with a target, even after a hand-off',
+      history: buildRequest().approve().moveOut().end('handed-off').check({ ocps: [] }),
+      takeoverState: undefined,
+    },
+  ])('$title', ({ history, takeoverState }) => {
+    expect(history.status.clusters).toMatchObject([{ takeoverState }]);
+  });
+
+  it('is still needed for a standby if only its primary was taken over', () => {
+    const builder = buildRequest({ ...PAYMENTS_WITH_STANDBY, target: undefined })
+      .approve()
+      .migrate();
+    builder.check({ ocps: ['bj'] }, [PAYMENTS]);
+
+    expect(builder.status.clusters).toMatchObject([
+      { key: PAYMENTS, takeoverState: 'confirmed' },
+      { key: REPLICA, takeoverState: 'needed' },
+    ]);
+  });
+});
+
+describe("the time at which a cluster is managed again after Moveout's takeover", () => {
+  it('is its arrival if the migration then had to wait for its backups', () => {
+    const builder = buildRequest().approve().moveOut().startTask('takeover');
+    builder.atMinute(2).completeTask().record({ type: 'backups-awaited' });
+    builder.atMinute(5).end('migrated');
+
+    expect(builder.status.clusters).toMatchObject([{ managedAgainAt: isoAtMinute(2) }]);
+  });
+
+  it.each([
+    { outcome: 'migrated', ocp: 'sh' },
+    { outcome: 'rolled-back', ocp: 'hz' },
+  ] as const)('is when the migration ended as $outcome if no arrival was recorded', ({ outcome, ocp }) => {
+    const builder = buildRequest().approve().moveOut().atMinute(2).end(outcome);
+    builder.atMinute(5).check({ ocps: [ocp] });
+
+    expect(builder.status.clusters).toMatchObject([{ managedAgainAt: isoAtMinute(2) }]);
+  });
+});
+
 describe('the time at which a cluster is managed again after a move-out without a target', () => {
   /** Returns a request whose cluster has moved out at minute 1, and was then found in no OCP. */
   const buildMovedOutRequest = () => buildRequest({ target: undefined }).approve().atMinute(1).migrate();
@@ -190,6 +284,25 @@ describe('the clusters that can be requested again', () => {
     builder.check({ ocps: ['hz'] });
 
     expect(builder.status.requestableClusters).toMatchObject([{ key: PAYMENTS }]);
+  });
+
+  it.each<{ title: string; history: RequestBuilder }>([
+    {
+      title: 'a metadata cluster, which can never move out',
+      history: buildRequest()
+        .approve()
+        .end('not-migrated', { cause: { code: 'metadata-cluster', ocp: 'hz', cluster: PAYMENTS } }),
+    },
+    {
+      title: 'one that has left the source since its rollback',
+      history: buildRequest()
+        .approve()
+        .moveOut()
+        .end('rolled-back')
+        .check({ ocps: ['bj'] }),
+    },
+  ])('do not include $title', ({ history }) => {
+    expect(history.status.requestableClusters).toEqual([]);
   });
 
   // An excluded cluster was left out when the request was made. A label is the bare name, because each is unique.
