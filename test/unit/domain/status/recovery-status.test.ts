@@ -7,7 +7,7 @@
 import { describe, expect, it } from 'vitest';
 import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { LOYALTY, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, LOYALTY, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
 import { listExamples } from '../../../support/views/example-requests.ts';
 
 describe('rolling back', () => {
@@ -184,5 +184,15 @@ describe('the recommended action', () => {
 
     expect(examples.length).toBeGreaterThan(0);
     expect(offenders.map(({ title }) => title)).toEqual([]);
+  });
+});
+
+describe('the unmoved clusters of a pair', () => {
+  it('are named only once the other one has left the source', () => {
+    const migrations = [[buildClusterSpec({ name: 'standby' }), buildClusterSpec()]];
+    const builder = buildRequest({ migrations }).approve().start().startTask('move-out');
+
+    expect(builder.status.recovery?.unmovedKeys).toEqual([]);
+    expect(builder.completeTask().status.recovery?.unmovedKeys).toEqual([PAYMENTS]);
   });
 });
