@@ -22,7 +22,7 @@ const SHOP = { ocp: 'practice-hz', id: 6, name: 'shop', obClusterId: 7, type: 'P
 
 const SHOP_PATH = '/api/v2/ob/clusters/6';
 
-/** Copies the stub OCP. Returns the sandbox's client, the requests that reach the real OCP, and a spy on the log. */
+/** Copies the stub OCP. Returns the sandbox's client and panel, the requests to the real OCP, and a spy on the log. */
 async function openSandbox(routes?: StubRoutes) {
   const { port, requests } = await startStubOcpServer({
     '/api/v2/info': { buildVersion: '4.3.5' },
@@ -43,7 +43,7 @@ async function openSandbox(routes?: StubRoutes) {
   } as const;
   const log = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
   const clock = { now: () => new Date() };
-  const { ocps, stop } = await openSandboxes([connection], {
+  const { ocps, stop, createPanel } = await openSandboxes([connection], {
     subtaskDurationMs: 0,
     clock,
     monotonicClock: clock,
@@ -52,7 +52,8 @@ async function openSandbox(routes?: StubRoutes) {
   });
   onTestFinished(stop);
   assert(ocps[0]);
-  return { ocp: ocps[0], requests, log };
+  const panel = createPanel({ loadFollowUps: async () => [], checkFollowUps: async () => {} });
+  return { ocp: ocps[0], panel, requests, log };
 }
 
 describe('the copy at startup', () => {
@@ -152,6 +153,39 @@ describe('a read in the sandbox', () => {
     await Promise.allSettled([ocp.listTenantNames(5)]);
 
     expect(requests).toEqual(requestsAtStartup);
+  });
+});
+
+describe('a server that is stopped in the real OCP', () => {
+  const openWithShopStatus = (status: string) =>
+    openSandbox({
+      '/api/v2/ob/clusters': [
+        { ...SHOP, id: 4, name: 'crm' },
+        { ...SHOP, status },
+      ],
+      [`${SHOP_PATH}/servers`]: [
+        { ip: 'a', hostId: 3, zoneName: 'z1', status: 'STOPPED' },
+        { ip: 'b', zoneName: 'z2', status: 'RUNNING' },
+      ],
+    });
+
+  it('is also stopped in the copy of a running cluster', async () => {
+    const { ocp } = await openWithShopStatus('RUNNING');
+
+    expect(await ocp.fetchCluster(SHOP.id)).toMatchObject({ stoppedServers: ['a'] });
+  });
+
+  it.each<{ status: string; fix: string; firstRead: 'before' | 'after' }>([
+    { status: 'STOPPED', fix: 'start-cluster', firstRead: 'before' },
+    { status: 'STOPPED', fix: 'start-cluster', firstRead: 'after' },
+    { status: 'OPERATING', fix: 'finish-task', firstRead: 'before' },
+  ])('is not stopped after $fix, if it is first read $firstRead that', async ({ status, fix, firstRead }) => {
+    const { ocp, panel } = await openWithShopStatus(status);
+    if (firstRead === 'before') await ocp.fetchCluster(SHOP.id);
+
+    await panel.runAction(`${fix}/practice-hz/shop:7`);
+
+    expect(await ocp.fetchCluster(SHOP.id)).toMatchObject({ status: 'RUNNING', stoppedServers: [] });
   });
 });
 
