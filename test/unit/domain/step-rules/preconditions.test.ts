@@ -1,6 +1,7 @@
-/** The SSH ports of `orders`' three hosts, right before its move-out. OCP sh already has the first host. */
+/** The checks right before a move-out. The tests of the migration's steps cover most of them. */
 import { expect, it } from 'vitest';
-import { findMoveOutBlocker } from '../../../../src/domain/step-rules/preconditions.ts';
+import type { StallReason } from '../../../../src/domain/events/events.ts';
+import { canRecheck, findMoveOutBlocker } from '../../../../src/domain/step-rules/preconditions.ts';
 import { buildSpecWithTraits } from '../../../support/domain/cluster-traits.ts';
 import { buildClusterFacts, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
@@ -8,6 +9,7 @@ import { buildRequest } from '../../../support/domain/request-builder.ts';
 const withPorts = (ports: readonly number[]) =>
   ORDERS_CLUSTER.hosts.map((host, index) => ({ ...host, sshPort: ports[index] ?? 22 }));
 
+// The ports are those of `orders`' three hosts. OCP sh already has the first host.
 it.each<{ title: string; requested: number[]; current: number[]; changedIndex?: number }>([
   {
     title: 'blocks a move-out, and names only the new host whose port has changed',
@@ -35,4 +37,18 @@ it.each<{ title: string; requested: number[]; current: number[]; changedIndex?: 
   expect(blocker?.failure.cause).toEqual(
     changedIndex && { code: 'ssh-port-changed', hosts: [hosts[changedIndex]?.address] },
   );
+});
+
+it.each<{ title: string; reason: StallReason; expected: boolean }>([
+  { title: 'lets passing checks end a blocked stall', reason: 'blocked', expected: true },
+  { title: 'lets passing checks end the stall after a rejection', reason: 'rejected', expected: true },
+  {
+    title: 'leaves a rolled-back task to an operator, whatever the checks say',
+    reason: 'task-rolled-back',
+    expected: false,
+  },
+])('$title', ({ reason, expected }) => {
+  const { migration } = buildRequest().approve().stall({ reason });
+
+  expect(canRecheck(migration)).toBe(expected);
 });

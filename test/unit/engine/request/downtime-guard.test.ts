@@ -7,7 +7,7 @@ import type { StartPolicy } from '../../../../src/domain/events/events.ts';
 import { writeHeartbeatAndPauseIfLate } from '../../../../src/engine/request/downtime-guard.ts';
 import { createIdleEngine, DISK_FULL_ERROR, failWith } from '../../../support/app/idle-engine.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { buildRequestedEvent, isoAtMinute } from '../../../support/domain/requests.ts';
+import { buildRequestedEvent, isoAtMinute, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 /** Creates an engine whose last heartbeat was at this minute. `listNewEvents` returns what it has stored since. */
 async function createEngineWithHeartbeat(minute: number, history: RequestBuilder) {
@@ -62,6 +62,15 @@ describe('the downtime guard', () => {
     await writeHeartbeatAndPauseIfLate(engine);
 
     expect(await listNewEvents()).toEqual([]);
+  });
+
+  it('pauses a batch whose first cluster has moved out, because the others have yet to start', async () => {
+    const batch = buildRequest(THREE_MIGRATIONS).approve().moveOut();
+    const { engine, listNewEvents } = await createEngineWithHeartbeat(0, batch);
+
+    await writeHeartbeatAndPauseIfLate(engine);
+
+    expect(await listNewEvents()).toMatchObject([{ type: 'paused', downSince: isoAtMinute(0) }]);
   });
 
   it('pauses only the approved one of two requests', async () => {
