@@ -79,12 +79,9 @@ export async function showFilledFields(reader: UserDriver, form: ModalDriver): P
 export function createProgressFollower(reader: UserDriver, card: MessageSnapshot) {
   const shownSteps = new Set<string>();
 
-  /** Returns whether a step is running. */
-  async function showNewSteps(): Promise<boolean> {
-    // A kill right after a post makes the bot repeat the reply, and it then edits only the newer one.
-    const replies = await reader.fetchReplies(card.channel, card.ts);
-    const reply = replies.findLast((message) => getReplyTopic(message)?.kind === 'progress');
-    if (reply === undefined) return false;
+  async function showNewSteps(): Promise<void> {
+    const reply = await fetchLatestReply(reader, card, 'progress');
+    if (reply === undefined) return;
 
     // The reply's first line names the cluster, and the others are the steps.
     const lines = removeMarkup(getMessageText(reply)).split('\n').slice(1);
@@ -96,16 +93,31 @@ export function createProgressFollower(reader: UserDriver, card: MessageSnapshot
 
     const runningStep = lines.findLast((line) => line.startsWith(PHASE_ICONS.running));
     if (runningStep !== undefined) await quoteLive(runningStep);
-    return runningStep !== undefined;
   }
 
-  return async (hasEnded: (isStepRunning: boolean) => Promise<boolean> | boolean): Promise<void> => {
+  return async (hasEnded: () => Promise<boolean>): Promise<void> => {
     await waitUntil(
-      async () => (await hasEnded(await showNewSteps())) || undefined,
+      async () => {
+        await showNewSteps();
+        return (await hasEnded()) || undefined;
+      },
       async () => `The migration is stuck:\n${getMessageText(await reader.refetchMessage(card))}`,
       { timeoutMs: 120_000, intervalMs: 100 },
     );
+
+    // The last edit may have come after the last read.
+    await showNewSteps();
   };
+}
+
+/** Fetches the reply that the bot keeps current. A kill right after a post leaves an older copy, which is never edited. */
+export async function fetchLatestReply(
+  reader: UserDriver,
+  card: MessageSnapshot,
+  kind: ReplyTopic['kind'],
+): Promise<MessageSnapshot | undefined> {
+  const replies = await reader.fetchReplies(card.channel, card.ts);
+  return replies.findLast((reply) => getReplyTopic(reply)?.kind === kind);
 }
 
 /** Returns what a reply is about, or `undefined` if its first block does not say. */
