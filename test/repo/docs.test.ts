@@ -20,7 +20,7 @@ import {
 import { isRealLabel } from './ui-labels.ts';
 
 /** Labels in Slack's own pages, which the code cannot confirm. */
-const SLACK_OWN_LABELS = ['Create New App', 'From a manifest', 'Install to Workspace'];
+const SLACK_OWN_LABELS = ['Create New App', 'From a manifest', 'Paste a manifest', 'Install to Workspace'];
 
 const pages = readDocumentation();
 const allText = pages.map(({ text }) => text).join('\n');
