@@ -57,10 +57,10 @@ export function formatSetupAdvice(error: unknown, setting: TokenSetting): string
   }
   if (code !== 'missing_scope') return undefined;
 
-  const scope = 'needed' in error.data ? `the scope ${error.data.needed}` : 'a scope';
+  // Slack's `needed` also lists alternatives that Moveout never uses. The check of the scopes names the missing ones.
   return setting === 'SLACK_APP_TOKEN'
     ? `SLACK_APP_TOKEN lacks the scope connections:write. Generate a token with it on your app's ${TOKEN_PAGES[setting]} page at api.slack.com/apps.`
-    : `The Slack app lacks ${scope}. Add it to the bot token scopes at api.slack.com/apps, and reinstall the app.`;
+    : "SLACK_BOT_TOKEN lacks a scope. At api.slack.com/apps, check that the app has all bot token scopes from Moveout's manifest, and reinstall it.";
 }
 
 /** Matches OpenSSL's codes for a certificate whose issuer is not trusted. */

@@ -190,6 +190,19 @@ describe('an error that is wrapped as a SlackError', () => {
     expect(wrapSlackError(error)).toHaveProperty('name', 'SlackError');
   });
 
+  it('asks for no scope outside the manifest, although Slack lists those as alternatives', () => {
+    const response = {
+      ok: false,
+      error: 'missing_scope',
+      needed: 'channels:read,groups:read,mpim:read,im:read',
+    };
+
+    const advice = formatSetupAdvice(new WebAPIPlatformError(response), 'SLACK_BOT_TOKEN');
+
+    expect(advice).toContain('manifest');
+    expect(advice).not.toContain('im:read');
+  });
+
   it('has no advice for HTTP 500, which does not point to the setup', () => {
     const error = buildHttpError(500);
 
