@@ -58,6 +58,7 @@ const SHOWN = [
   'migrated-with-retained-host (single)',
   'follow-up-managed-twice (single)',
   'follow-up-hand-off (single)',
+  'handed-off-and-taken-over (single)',
   'closed-with-backups-off (single)',
   'closed-without-target (single)',
   'follow-up-first-backup (single)',

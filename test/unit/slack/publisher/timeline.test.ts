@@ -1,0 +1,65 @@
+/** The reply about a takeover. Its rule is in `seen-takeovers.test.ts`, and its wording in the gallery. */
+
+import { describe, expect, it } from 'vitest';
+import { PROXY } from '../../../support/domain/proxies.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { MemoryThread } from '../../../support/views/memory-thread.ts';
+
+const approveMoveOuts = () => buildRequest({ ...THREE_MIGRATIONS, target: undefined }).approve();
+
+async function openThread(builder: RequestBuilder): Promise<MemoryThread> {
+  const thread = new MemoryThread();
+  await thread.sync(builder);
+  return thread;
+}
+
+describe('the reply about a takeover', () => {
+  it('is posted once for all clusters of a check, without a mention or a broadcast', async () => {
+    const builder = approveMoveOuts().migrateRest();
+    const thread = await openThread(builder);
+
+    const texts = await thread.sync(builder.recheck({ ocps: ['sh'] }));
+
+    expect(texts).toEqual([expect.not.stringContaining('<@')]);
+    for (const { label } of builder.status.clusters) expect(texts[0]).toContain(label);
+    expect(thread.posts.at(-1)).not.toHaveProperty('isBroadcast');
+    expect(await thread.sync(builder)).toEqual([]);
+  });
+
+  it('names each OCP with its own cluster, and leaves out a cluster that no OCP has', async () => {
+    const builder = approveMoveOuts().migrateRest();
+    const thread = await openThread(builder);
+    const keys = builder.status.clusters.map(({ key }) => key);
+    const labels = builder.status.clusters.map(({ label }) => `\`${label}\``);
+
+    builder.check({ ocps: ['sh'] }, keys.slice(0, 1));
+    builder.check({ ocps: ['hz'] }, keys.slice(1, 2));
+    builder.check({ ocps: [] }, keys.slice(2));
+
+    const [text] = await thread.sync(builder);
+    expect(text?.match(/OCP \w+|`.*?`/g)).toEqual(['OCP sh', labels[0], 'OCP hz', labels[1]]);
+  });
+
+  it("does not wait for the request's end, and does not replace the reply to the next decision", async () => {
+    const builder = approveMoveOuts().migrate();
+    const thread = await openThread(builder);
+
+    const texts = await thread.sync(builder.check({ ocps: ['sh'] }).pause());
+
+    expect(texts).toEqual([expect.stringContaining('OCP sh'), expect.stringContaining('Grace')]);
+  });
+
+  it('begins the message about an OBProxy whose turn comes with the same check', async () => {
+    const builder = buildRequest({ proxies: [{ ...PROXY, order: 'clusters-first' }] }).approve();
+    builder
+      .start()
+      .check({ ocps: ['hz'], hasLeft: false })
+      .end('handed-off');
+    const thread = await openThread(builder);
+
+    const texts = await thread.sync(builder.check({ ocps: ['sh'] }));
+
+    expect(texts).toEqual([expect.stringMatching(/^OCP sh.*\n.*OBProxy/)]);
+  });
+});
