@@ -134,6 +134,9 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     'a checklist that is too long': renderReply(
       formatChecklist(buildExample('follow-up-unmanaged', 'large').view),
     ),
+    'the checklist of a pair that was handed off after a failed clock check': renderReply(
+      formatChecklist(buildExample('handed-off-after-clock-check', 'pair').view),
+    ),
     'publishing failed': formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text,
     'credential file': formatCredentialComment(spec, 'payments:1001', '(How to import it.)'),
     'credential files of several clusters': formatCredentialThreadIntro('hz', 5),

@@ -88,6 +88,12 @@ export const failSubtask = (
   });
 const fillDisk = (builder: ExampleBuilder) => failSubtask(builder, { detail: 'No space left on device.' });
 export const failTakeoverTask = (builder: ExampleBuilder) => fillDisk(startTakeover(builder));
+export const failClockCheck = (builder: ExampleBuilder) =>
+  failSubtask(
+    startTakeover(builder),
+    { detail: 'clockdiff failed.', kind: 'clock-skew' },
+    { name: 'Pre check for create host' },
+  );
 export const failMoveOutTask = (builder: ExampleBuilder) =>
   failSubtask(
     startMoveOut(builder),

@@ -24,6 +24,7 @@ import {
   type ExampleScenario,
   type ExampleSteps,
   FIRST_BACKUP_NEEDED,
+  failClockCheck,
   failMoveOutTask,
   failSubtask,
   failTakeoverTask,
@@ -482,6 +483,7 @@ export const OTHER_SCENARIOS = {
   'awaiting-approval-with-first-backups': { needsFirstBackup: true, steps: (builder) => builder },
   'move-out-aborted': abortMoveOut,
   'handed-off': (builder) => cancelIfOpen(handOffMigration(failTakeoverTask(builder))),
+  'handed-off-after-clock-check': (builder) => cancelIfOpen(handOffMigration(failClockCheck(builder))),
   'handed-off-and-taken-over': (builder) =>
     cancelIfOpen(handOffMigration(failTakeoverTask(builder)))
       .waitMinutes(30)

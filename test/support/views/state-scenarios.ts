@@ -14,6 +14,7 @@ import {
   type ExampleScenario,
   type ExampleSteps,
   FIRST_BACKUP_NEEDED,
+  failClockCheck,
   failMoveOutTask,
   failSubtask,
   failTakeoverTask,
@@ -103,12 +104,7 @@ export const PROBLEM_SCENARIOS = {
   'problem-record-exists': (builder) =>
     rejectTakeover(builder, { detail: 'The cluster already exists.', kind: 'record-exists' }),
   'problem-task-failed': failTakeoverTask,
-  'problem-clock-skew': (builder) =>
-    failSubtask(
-      startTakeover(builder),
-      { detail: 'clockdiff failed.', kind: 'clock-skew' },
-      { name: 'Pre check for create host' },
-    ),
+  'problem-clock-skew': failClockCheck,
   'problem-host-check-failed': (builder) =>
     failSubtask(
       startTakeover(builder),
