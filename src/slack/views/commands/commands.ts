@@ -24,7 +24,7 @@ import { renderCard } from '../card/card.ts';
 import { formatListEntry, formatListLine, type ListedRequest, sortByUrgency } from './request-list.ts';
 
 /** Precedes every list while stored files cannot be read. */
-export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and follow-ups may be missing below, even for an unmanaged cluster.* Moveout cannot read some of its own files. Ask whoever runs Moveout to run ${formatCode('moveout verify')} in a terminal and follow its advice.`;
+export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and follow-ups may be missing below, even for an unmanaged cluster.* Moveout cannot read some of its own files. Ask whoever runs Moveout to run \`/moveout doctor\` in a channel and follow its advice.`;
 
 /** Renders a bold title and these entries, or nothing if there are none. */
 function renderTitledList(title: string, entries: readonly string[]): KnownBlock[] {
