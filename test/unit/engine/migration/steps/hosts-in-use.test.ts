@@ -1,19 +1,22 @@
 /** `loyalty` also ran on host 11 of `payments`, and has moved out. Only its request knows, and 100 have ended since. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { fetchSelectedFacts } from '../../../../../src/engine/observation/cluster-facts.ts';
 import { StorageError } from '../../../../../src/ports/errors.ts';
 import { buildReader } from '../../../../support/app/fake-reader.ts';
 import { createIdleEngine, failWith } from '../../../../support/app/idle-engine.ts';
-import { IDLE_HOST } from '../../../../support/domain/clusters.ts';
+import { buildExampleHost, IDLE_HOST } from '../../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../../support/domain/request-builder.ts';
 import { buildClusterWithOwnHost, LOYALTY, PAYMENTS } from '../../../../support/domain/requests.ts';
 import {
   AFTER_MOVE_OUT,
+  approving,
   JUST_APPROVED,
+  NEXT_PASS,
   READY_TO_MOVE_OUT,
   STANDBY_MOVED_OUT,
   type StepSituation,
 } from '../situations.ts';
+import { runPasses } from '../step-cases.ts';
 import { StepRunner } from '../step-runner.ts';
 
 const HOST_LEFT = { ...AFTER_MOVE_OUT, hz: { hosts: [IDLE_HOST] } };
@@ -22,7 +25,8 @@ const ARCHIVE_ERROR = new StorageError('The archive cannot be read.');
 const loyalty = { ...buildClusterWithOwnHost(2, 'loyalty'), retainedHosts: [IDLE_HOST] };
 const neighbor = buildRequest({ target: undefined, migrations: [[loyalty]] }, { id: 'MO-222222' })
   .approve()
-  .migrate();
+  .migrate()
+  .closeFollowUps();
 const ended = [...Array(100).fill(buildRequest().cancel().request), neighbor.request];
 const listHistory = async (limit: number) => ended.slice(0, limit);
 
@@ -62,6 +66,50 @@ describe('a host that only another request knows to be in use', () => {
 
   it('is not deleted separately', async () => {
     expect(await runStep(HOST_LEFT)).toEqual([retention]);
+  });
+
+  it('is left out of a separate deletion of two hosts', async () => {
+    const hosts = [IDLE_HOST, { ...buildExampleHost(20), services: [] }];
+    const spec = approving({ hostsToDelete: hosts });
+    const given = { ...AFTER_MOVE_OUT, spec, hz: { hosts }, otherRequests: [neighbor.request] };
+
+    const runner = await runPasses({ given });
+    expect(runner.effects).toEqual([retention]);
+
+    await runner.runPass(NEXT_PASS);
+    expect(runner.effects.at(-1)).toMatchObject({ kind: 'delete-hosts', hosts: [{ id: 20 }] });
+  });
+});
+
+describe.each([
+  { title: 'a move-out', situation: READY_TO_MOVE_OUT },
+  { title: 'a separate deletion', situation: HOST_LEFT },
+])('$title is held up by one failed read', ({ situation }) => {
+  const readError = new StorageError('The file cannot be read.');
+
+  async function runWithFailedRead({ engine, backend }: Awaited<ReturnType<typeof createIdleEngine>>) {
+    // The runner replaces `listActive`, but only the real one reads files.
+    const { listActive } = engine.requestStore;
+    const runner = new StepRunner(engine);
+    engine.requestStore.listActive = listActive;
+    vi.spyOn(backend, 'read').mockRejectedValueOnce(readError);
+    await runner.runPass(situation);
+  }
+
+  // The search for ended requests reads the file again, but leaves out a request that is open.
+  it('of an open batch that has left a cluster on the host', async () => {
+    const migrations = [[loyalty], [buildClusterWithOwnHost(3, 'cards')]];
+    const batch = buildRequest({ target: undefined, migrations }, { id: 'MO-222222' }).approve().migrate();
+
+    await expect(runWithFailedRead(await createIdleEngine(batch))).rejects.toBe(readError);
+  });
+
+  it('of an archived request that has left a cluster on the host', async () => {
+    const idle = await createIdleEngine(neighbor);
+    await idle.requestStore.archive(neighbor.id);
+    expect(await idle.requestStore.listActive()).toEqual([]);
+
+    await expect(runWithFailedRead(idle)).rejects.toBe(readError);
   });
 });
 
