@@ -10,12 +10,12 @@ import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import type { PrecheckResult } from '../../../../src/domain/observation/precheck.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import { addSecrets, loadRequestSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
-import { precheckWithStoredSecrets } from '../../../../src/engine/takeover/precheck.ts';
+import { precheckWithStoredSecrets, runPrecheck } from '../../../../src/engine/takeover/precheck.ts';
 import { PreconditionError } from '../../../../src/ports/errors.ts';
 import { OcpError } from '../../../../src/ports/ocp-client.ts';
 import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
 import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../support/app/idle-engine.ts';
-import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { ORDERS_CLUSTER, REPLICA_SPEC } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { buildClusterSpec, LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
 
@@ -167,6 +167,34 @@ describe('trying one host after another', () => {
 
     expect(thrown).toBe(notSent);
     expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+});
+
+// OCP may stop at its first objection, so any that Moveout tolerates can hide others.
+describe("a standby's precheck before it moves out with its primary", () => {
+  it.each<{ title: string; response: PrecheckResult; isComplete: boolean }>([
+    {
+      title: 'is complete if OCP has no objection',
+      response: { ...VALID, cluster: REPLICA_SPEC },
+      isComplete: true,
+    },
+    {
+      title: 'is incomplete if OCP objects only that the source still manages it',
+      response: buildObjection({ kind: 'still-managed' }),
+      isComplete: false,
+    },
+    {
+      title: 'is incomplete if OCP objects only that the primary must come first',
+      response: buildObjection({ kind: 'primary-first' }),
+      isComplete: false,
+    },
+  ])('passes, and $title', async ({ response, isComplete }) => {
+    const { sh } = await createIdleEngine();
+    sh.precheckTakeover = async () => response;
+
+    const result = await runPrecheck(sh, REPLICA_SPEC, {}, { kind: 'before-move-out', clusterCount: 2 });
+
+    expect(result).toMatchObject({ kind: 'passed', isComplete });
   });
 });
 
