@@ -5,12 +5,18 @@ import type { RequestSpec } from '../../../../../src/domain/events/events.ts';
 import { toMoveOutRequestEvent } from '../../../../../src/domain/step-rules/proxies.ts';
 import { createIdleEngine } from '../../../../support/app/idle-engine.ts';
 import { buildCalendar } from '../../../../support/domain/calendars.ts';
-import { managing } from '../../../../support/domain/ocp-states.ts';
+import { managing, objecting } from '../../../../support/domain/ocp-states.ts';
 import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY } from '../../../../support/domain/proxies.ts';
 import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
 import { CARDS, isoAtMinute, PAYMENTS, THREE_MIGRATIONS } from '../../../../support/domain/requests.ts';
 import { READS_AGAIN } from '../effects.ts';
-import { JUST_APPROVED, NEXT_PASS, type StepSituation, withEvents } from '../situations.ts';
+import {
+  JUST_APPROVED,
+  NEXT_PASS,
+  READY_TO_MOVE_OUT,
+  type StepSituation,
+  withEvents,
+} from '../situations.ts';
 import { runPasses, testSteps } from '../step-cases.ts';
 import { StepRunner } from '../step-runner.ts';
 
@@ -46,6 +52,11 @@ describe('a migration whose OBProxies move first', () => {
       effects: ['proxies-left'],
     },
     {
+      title: 'does not ask if a quick precheck fails',
+      given: { ...withListedProxies(PROXY, WEB_PROXY), sh: objecting('before-move-out') },
+      effects: [{ type: 'stalled', reason: 'blocked' }],
+    },
+    {
       title: 'reads again after a slow precheck, and then asks',
       given: SLOW_PRECHECK,
       effects: [READS_AGAIN, 'proxy-move-out-requested'],
@@ -62,6 +73,19 @@ describe('a migration whose OBProxies move first', () => {
       title: 'does not ask for one that has left during a slow precheck',
       given: { ...SLOW_PRECHECK, onNewReads: withListedProxies(PROXY) },
       effects: [READS_AGAIN],
+    },
+    {
+      title: 'does not ask if someone has moved the cluster out during a slow precheck',
+      given: { ...SLOW_PRECHECK, onNewReads: { hz: { ...SLOW_PRECHECK.hz, clusters: [] } } },
+      effects: [READS_AGAIN],
+    },
+    {
+      title: 'asks for one that is back in the source by the last reads, instead of moving the cluster out',
+      given: withEvents(
+        { ...READY_TO_MOVE_OUT, ...withListedProxies(), onNewReads: withListedProxies(PROXY) },
+        { type: 'proxies-found-gone', proxies: ['odp', 'web'] },
+      ),
+      effects: [READS_AGAIN, { type: 'proxy-move-out-requested', proxies: ['odp'] }],
     },
   ]);
 
