@@ -126,6 +126,12 @@ describe('after a move-out, Moveout', () => {
     },
   ]);
 
+  it('does not ask a third OCP for its hosts if the source already shows that the host is in use', async () => {
+    const { reader } = await runPasses({ given: { ...AFTER_MOVE_OUT, hz: { hosts: [SHARED_HOST] } } });
+
+    expect(reader.reads).not.toContainEqual(expect.objectContaining({ kind: 'hosts', ocp: 'bj' }));
+  });
+
   it('gives a third OCP only 20 seconds to list its hosts before it deletes a host', async () => {
     const { reader } = await runPasses({ given: HOST_LEFT });
 
