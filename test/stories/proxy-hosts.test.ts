@@ -72,10 +72,12 @@ it.each<{ title: string; moveLogisticsOut: (trial: Trial) => Promise<unknown> }>
     }),
 );
 
-it('keeps the host if that cluster was to stay, and is requested again after step 6', () =>
+it('points to step 5 after a cancellation, and keeps the host if that cluster is requested again after step 6', () =>
   runTrial(SINGLE_OCP, async (trial) => {
     await pauseAfterCoupons(trial);
     await trial.decide('cancel');
+    expect(trial.readCard()).toContain('Step 5 says whether you may go on without logistics.');
+
     await takeOverProxy(trial, 'sh');
     await confirmProxy(trial);
 
