@@ -59,11 +59,11 @@ describe('a check after a plain move-out', () => {
 });
 
 describe('a check in a request with a target', () => {
-  it.each<{ outcome: MigrationOutcome; count: number }>([
-    { outcome: 'handed-off', count: 1 },
-    { outcome: 'migrated', count: 0 },
-    { outcome: 'rolled-back', count: 0 },
-  ])('shows $count takeovers if it finds a cluster that ended as $outcome', ({ outcome, count }) => {
+  it.each<{ outcome: MigrationOutcome; title: string; count: number }>([
+    { outcome: 'handed-off', title: 'a takeover', count: 1 },
+    { outcome: 'migrated', title: 'no takeover', count: 0 },
+    { outcome: 'rolled-back', title: 'no takeover', count: 0 },
+  ])('shows $title if it finds a cluster that ended as $outcome', ({ outcome, count }) => {
     const builder = buildRequest().approve().moveOut().check({ ocps: [] }).end(outcome);
 
     expect(listAfterCheck(builder, { ocps: ['sh'] })).toHaveLength(count);

@@ -84,7 +84,7 @@ describe('a host that only another request knows to be in use', () => {
 describe.each([
   { title: 'a move-out', situation: READY_TO_MOVE_OUT },
   { title: 'a separate deletion', situation: HOST_LEFT },
-])('$title is held up by one failed read', ({ situation }) => {
+])('$title', ({ situation }) => {
   const readError = new StorageError('The file cannot be read.');
 
   async function runWithFailedRead({ engine, backend }: Awaited<ReturnType<typeof createIdleEngine>>) {
@@ -97,14 +97,14 @@ describe.each([
   }
 
   // The search for ended requests reads the file again, but leaves out a request that is open.
-  it('of an open batch that has left a cluster on the host', async () => {
+  it('is held up by one failed read of an open batch that has left a cluster on the host', async () => {
     const migrations = [[loyalty], [buildClusterWithOwnHost(3, 'cards')]];
     const batch = buildRequest({ target: undefined, migrations }, { id: 'MO-222222' }).approve().migrate();
 
     await expect(runWithFailedRead(await createIdleEngine(batch))).rejects.toBe(readError);
   });
 
-  it('of an archived request that has left a cluster on the host', async () => {
+  it('is held up by one failed read of an archived request that has left a cluster on the host', async () => {
     const idle = await createIdleEngine(neighbor);
     await idle.requestStore.archive(neighbor.id);
     expect(await idle.requestStore.listActive()).toEqual([]);
