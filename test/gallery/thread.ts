@@ -16,6 +16,7 @@ import {
 } from '../../src/slack/views/thread/direct-messages.ts';
 import {
   formatFinishedMoveOut,
+  formatProxyTurn,
   formatWithdrawal,
   formatWithdrawnMoveOut,
 } from '../../src/slack/views/thread/proxy-messages.ts';
@@ -25,8 +26,10 @@ import {
   formatOperatorMentions,
   formatPublishFailure,
 } from '../../src/slack/views/thread/timeline.ts';
+import { ExampleBuilder } from '../support/views/example-builder.ts';
 import { buildExample, type ExampleRequest, listExamples } from '../support/views/example-requests.ts';
-import { MemoryThread } from '../support/views/memory-thread.ts';
+import { createSnapshotView, MemoryThread } from '../support/views/memory-thread.ts';
+import { buildProxy } from '../support/views/proxy-steps.ts';
 import { nameSamples, type Sample } from './sample.ts';
 
 /** The threads that the snapshot has in full. */
@@ -97,6 +100,15 @@ function renderAlerts({ title, size, view }: ExampleRequest): Sample[] {
   ];
 }
 
+/** Only `ledger` and `loyalty` were migrated. The OBProxy serves `ledger` and `orders`, and shares hosts with the others. */
+function formatTurnAfterCancellation(): string {
+  const { spec } = buildExample('running', 'batch').request;
+  const proxies = [{ ...buildProxy(spec.migrations), serves: ['ledger:1001', 'orders:1004'] }];
+  const builder = new ExampleBuilder({ ...spec, proxies }).approve();
+  builder.migrate().nextMigration().migrate().cancel();
+  return formatProxyTurn(proxies, createSnapshotView(builder.request, builder)).text;
+}
+
 const threads = await Promise.all(
   [
     ...listExamples(['single', 'batch']),
@@ -125,6 +137,7 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     'a finished OBProxy move-out': formatFinishedMoveOut(proxies, pausedProxyWait).text,
     'a withdrawn OBProxy move-out': formatWithdrawnMoveOut(proxies).text,
     'the withdrawal of an OBProxy move-out': formatWithdrawal(proxies, pausedProxyWait).text,
+    "an OBProxy's turn after a cancellation": formatTurnAfterCancellation(),
     'a closed alert': renderReply(formatClosedAlert(formatAlertSummary(stalled, stall), 'resolved')),
     'a click on an earlier alert': formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n'),
     'a reply that is too long': renderReply({
