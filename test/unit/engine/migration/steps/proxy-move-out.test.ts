@@ -5,6 +5,7 @@ import type { RequestSpec } from '../../../../../src/domain/events/events.ts';
 import { toMoveOutRequestEvent } from '../../../../../src/domain/step-rules/proxies.ts';
 import { createIdleEngine } from '../../../../support/app/idle-engine.ts';
 import { buildCalendar } from '../../../../support/domain/calendars.ts';
+import { ORDERS_CLUSTER, PAYMENTS_CLUSTER } from '../../../../support/domain/clusters.ts';
 import { managing, objecting } from '../../../../support/domain/ocp-states.ts';
 import { LOYALTY_PROXY, MOVE_OUT_REQUESTED, PROXY } from '../../../../support/domain/proxies.ts';
 import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
@@ -55,6 +56,24 @@ describe('a migration whose OBProxies move first', () => {
       title: 'does not ask if a quick precheck fails',
       given: { ...withListedProxies(PROXY, WEB_PROXY), sh: objecting('before-move-out') },
       effects: [{ type: 'stalled', reason: 'blocked' }],
+    },
+    {
+      title: 'is blocked if the first has left and the second is newly linked to the metadata cluster',
+      given: {
+        spec: { proxies: [PROXY, WEB_PROXY] },
+        events: [{ type: 'proxies-found-gone', proxies: ['odp'] }],
+        hz: {
+          clusters: [PAYMENTS_CLUSTER, { ...ORDERS_CLUSTER, id: 3, name: 'ocp_meta', obClusterId: 1 }],
+          overrides: { proxies: [{ ...WEB_PROXY, serves: [PAYMENTS, 'ocp_meta:1'] }] },
+        },
+      },
+      effects: [
+        {
+          type: 'stalled',
+          reason: 'blocked',
+          failure: { cause: { code: 'proxy-serves-metadata', proxy: 'web', cluster: 'ocp_meta:1' } },
+        },
+      ],
     },
     {
       title: 'reads again after a slow precheck, and then asks',
