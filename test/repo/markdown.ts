@@ -22,9 +22,14 @@ export function findMatches(pattern: RegExp, text: string): string[] {
 
 const removeFencedBlocks = (text: string) => text.replaceAll(FENCED_BLOCK, '');
 
+/** Lists the code of each fenced block, with its indentation. */
+export function listFencedBlocks(text: string): string[] {
+  return [...text.matchAll(FENCED_BLOCK)].map(([, , , code = '']) => code);
+}
+
 /** Lists each code span, and each line of the fenced code blocks. */
 export function listCode(text: string): string[] {
-  const blocks = [...text.matchAll(FENCED_BLOCK)].map(([, , , code = '']) => code.replaceAll('\\\n', ' '));
+  const blocks = listFencedBlocks(text).map((code) => code.replaceAll('\\\n', ' '));
   const spans = findMatches(/`([^`]+)`/g, removeFencedBlocks(text));
   return [...blocks.flatMap((code) => code.split('\n')), ...spans.map((span) => span.replaceAll('\n', ' '))];
 }

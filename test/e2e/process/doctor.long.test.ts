@@ -101,7 +101,7 @@ describe('doctor with a working setup', () => {
       // Collect the commands from the page's shell examples, and make sure that none is missed.
       const script = (await readFile(page, 'utf8')).match(/```bash\n[^`]*```/g)?.join('\n') ?? '';
       // What follows the script, or the name of the image or service, is passed to Moveout.
-      const commands = [...script.matchAll(/^(.*(?:dist\/main\.js| moveout)) (doctor.*)$/gm)];
+      const commands = [...script.matchAll(/^(.*(?:dist\/main\.js| moveout)) (doctor.*?)(?: &&)?$/gm)];
       expect(commands).toHaveLength(script.match(/^.* doctor\b/gm)?.length ?? 1);
 
       // A command without `--env` runs in a container, which has its settings in the environment.

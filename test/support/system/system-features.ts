@@ -7,6 +7,7 @@ const IS_POSIX = process.platform !== 'win32';
 const SYSTEM_FEATURES = {
   '/proc': IS_LINUX,
   flock: IS_LINUX,
+  'GNU coreutils': IS_LINUX,
   'directory flushes': IS_POSIX,
   'executable scripts': IS_POSIX,
   'immediate deletion of open files': IS_POSIX,
