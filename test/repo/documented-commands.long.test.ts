@@ -53,9 +53,9 @@ async function expectCopy(path: string, source: string): Promise<void> {
   expect(await readFiles(server.locate(path))).toEqual(await readFiles(source));
 }
 
-/** Makes every copy of the current data fail, as a full disk would. */
-function breakBackups(): void {
-  server.installCommand('cp', 'case "$*" in *"/var/lib/moveout/. "*) exit 1 ;; esac; command -p cp "$@"');
+/** Makes every copy of this directory's contents fail, as a full disk would. */
+function breakCopiesFrom(directory: string): void {
+  server.installCommand('cp', `case "$*" in *"${directory}/. "*) exit 1 ;; esac; command -p cp "$@"`);
 }
 
 describe('the documented backup', () => {
@@ -107,10 +107,18 @@ describe('the documented restore', () => {
 
   it('keeps the current data if it cannot be saved', async () => {
     copyToServer(BACKUP_DATA, 'home/moveout-backup');
-    breakBackups();
+    breakCopiesFrom('var/lib/moveout');
 
     expect(restore()).toEqual({ hasSucceeded: false, serviceCalls: ['stop moveout'] });
     await expectCopy('var/lib/moveout', CURRENT_DATA);
+  });
+
+  it('does not start the service if the backup cannot be copied', async () => {
+    copyToServer(BACKUP_DATA, 'home/moveout-backup');
+    breakCopiesFrom('moveout-backup');
+
+    expect(restore()).toEqual({ hasSucceeded: false, serviceCalls: ['stop moveout'] });
+    await expectCopy('home/moveout-before-restore', CURRENT_DATA);
   });
 });
 
@@ -152,7 +160,7 @@ describe('the documented upgrade', () => {
   });
 
   it('keeps the program, and refuses to empty the storage, if the backup fails', async () => {
-    breakBackups();
+    breakCopiesFrom('var/lib/moveout');
 
     expect(upgrade()).toEqual({ hasSucceeded: false, serviceCalls: ['stop moveout'] });
     expect(listInstalledVersions()).toEqual(['old']);
@@ -202,10 +210,15 @@ describe('the documented key', () => {
   });
 });
 
-it.each(['/srv/moveout', '"/etc/moveout.key"', '/opt/moveout/..', '/opt/moveout /', '~', '$HOME'])(
-  'refuses to run a block that names %s, which is outside the scratch folder',
-  (path) => {
-    expect(() => server.paste(`touch started && ls ${path}`)).toThrow('outside the scratch folder');
-    expect(existsSync(server.locate('home/started'))).toBe(false);
-  },
-);
+it.each([
+  '/srv/moveout',
+  '"/etc/moveout.key"',
+  '/opt/moveout/..',
+  '/opt/moveout /',
+  '~',
+  '$HOME',
+  '$unset/usr',
+])('refuses to run a block that names %s, which is outside the scratch folder', (path) => {
+  expect(() => server.paste(`touch started && ls ${path}`)).toThrow('outside the scratch folder');
+  expect(existsSync(server.locate('home/started'))).toBe(false);
+});

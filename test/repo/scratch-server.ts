@@ -6,8 +6,8 @@ import { createTempDir } from '../support/system/temp-directory.ts';
 
 /** Matches Moveout's own locations on a server, which are the only ones that are moved into the folder. */
 const INSTALLED_PATH = /(?<=[ =])\/(?:etc|opt|var\/lib)\/moveout\b/g;
-/** Matches an absolute path, a parent or home directory, an environment variable and a change of directory. */
-const OUTSIDE_PATH = /(?<![\w.])\/|\s-\w+\/|\.\.|~|\$[A-Z{]|\bcd\b/;
+/** Matches an absolute path, a parent or home directory, a variable that may hold a path, and a change of directory. */
+const OUTSIDE_PATH = /(?<![\w.])\/|\s-\w+\/|\.\.|~|\$[A-Z{]|\$\w+\/|\bcd\b/;
 
 export type ScratchServer = Awaited<ReturnType<typeof createScratchServer>>;
 
@@ -35,8 +35,8 @@ export async function createScratchServer() {
     }
 
     writeFileSync(locate('systemctl.log'), '');
-    // The variable is quoted, because the folder's path may contain spaces.
-    const script = block.replaceAll(INSTALLED_PATH, (path) => `"$ROOT"${path}`);
+    // With `:?`, a shell that has lost the variable fails instead of using the real path.
+    const script = block.replaceAll(INSTALLED_PATH, (path) => `"\${ROOT:?}"${path}`);
     const { status } = spawnSync('bash', ['--norc', '-c', script], {
       cwd: locate(directory),
       env: { ROOT: root, PATH: `${locate('bin')}:${dirname(process.execPath)}:${process.env.PATH}` },
