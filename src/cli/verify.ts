@@ -8,8 +8,9 @@ import { createMasker } from '../lib/redaction.ts';
 import { SetupError } from '../ports/errors.ts';
 import { loadAge, reencryptSecrets } from '../secrets/secret-store.ts';
 import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
-import { signAllRecords, withSignatures } from '../storage/backends/signing.ts';
+import { withSignatures } from '../storage/backends/signing.ts';
 import { assertReadableFormat, hasData } from '../storage/format-version.ts';
+import { signAllRecords } from '../storage/record-signer.ts';
 import { verifyRequests } from '../storage/request-store.ts';
 import { openStorage } from '../storage/storage.ts';
 

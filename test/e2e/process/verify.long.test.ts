@@ -8,7 +8,6 @@ import { cp, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createSecretStore } from '../../../src/secrets/secret-store.ts';
-import { withSignatures } from '../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
 import { openRequestStore } from '../../../src/storage/request-store.ts';
 import { buildApprovedEvent, buildRequestedEvent } from '../../support/domain/requests.ts';
@@ -37,8 +36,7 @@ describe('moveout verify', () => {
     const { backend, close } = await openAsLeader(dataDir);
     await (await openRequestStore(backend)).open('MO-AAAAAA', buildRequestedEvent());
     await createSecretStore(backend, OFFLINE_SLACK.SLACK_BOT_TOKEN).put('MO-AAAAAA', 'secret');
-    const lastHeartbeat = '2026-12-22T22:00:00.000Z';
-    await createHeartbeatStore(backend).write(lastHeartbeat);
+    await createHeartbeatStore(backend).write('2026-12-22T22:00:00.000Z');
     await close();
 
     // As under systemd, the data's owner can access neither the parent directory nor the program's directory.
@@ -63,19 +61,18 @@ describe('moveout verify', () => {
       output: expect.stringMatching(/^.*MOVEOUT_KEY_FILE.*moveout verify --sign/),
     });
 
-    // Signing covers the request and the heartbeat, and encrypts the secret with the key instead of the bot token.
+    // Signing covers the request, and encrypts the secret with the key instead of the bot token.
     expect(await runVerify(dir, ['--sign', dataDir], { ...withKey, ...OFFLINE_SLACK })).toEqual({
       code: 0,
       output: expect.stringMatching(
-        /^Files signed: 2\n.*Intact requests: 1\nUnusable records: 0\nSignatures: checked/s,
+        /^Files signed: 1\n.*Intact requests: 1\nUnusable records: 0\nSignatures: checked/s,
       ),
     });
     expect(await createSecretStore(backend, DATA_KEY).get('MO-AAAAAA')).toBe('secret');
 
-    // It keeps the heartbeat, or the next start would assume a restored backup and pause requests. It also keeps the
-    // owner.
+    // It removes the heartbeat, so that the next start pauses requests, and it keeps the owner.
     const file = join(dataDir, 'active', 'MO-AAAAAA.json');
-    expect(await createHeartbeatStore(withSignatures(backend, DATA_KEY)).read()).toBe(lastHeartbeat);
+    expect(await backend.read('alive.json')).toBeUndefined();
     if (isRoot) expect(await stat(file)).toMatchObject(OWNER);
 
     // An approval that someone appends to the stored events breaks the signature.

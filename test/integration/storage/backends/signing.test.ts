@@ -1,10 +1,10 @@
 /**
- * With a key configured, each record has a second line that signs its path and its text. A record that anyone else
+ * With a key configured, each record has a last line that signs its path and its text. A record that anyone else
  * wrote is rejected, with an error that names the key's setting, MOVEOUT_KEY_FILE.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { StorageBackend } from '../../../../src/ports/storage.ts';
-import { signAllRecords, withSignatures } from '../../../../src/storage/backends/signing.ts';
+import { withSignatures } from '../../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../../src/storage/heartbeat-store.ts';
 import { createMemoryBackend } from '../../../support/storage/memory-backend.ts';
 
@@ -25,12 +25,10 @@ describe.each([
   { record: 'a request with a line break in its file name', path: 'archive/9\nMO-AAAAAA.json' },
   { record: 'the heartbeat', path: 'alive.json' },
 ])('$record', ({ path }) => {
-  it('is accepted once all records are signed again with the new key', async () => {
-    await withSignatures(disk, 'previous key').write(path, TEXT);
+  it('is accepted after an editor has ended the file with a line break', async () => {
+    await signed.write(path, TEXT);
+    await disk.write(path, `${await disk.read(path)}\n`);
 
-    const signedCount = await signAllRecords(disk, 'key');
-
-    expect(signedCount).toBe(1);
     expect(String(await signed.read(path))).toBe(TEXT);
   });
 
