@@ -8,6 +8,7 @@ import { createSecretStore } from '../secrets/secret-store.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
 import { assertReadableFormat } from '../storage/format-version.ts';
 import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
+import { formatMissingKey, hasSignedData } from '../storage/missing-key.ts';
 import { openRequestStore } from '../storage/request-store.ts';
 import { openStorage } from '../storage/storage.ts';
 import type { StorageHandle } from '../storage/storage-handle.ts';
@@ -18,6 +19,8 @@ export interface StorageConnection extends Pick<StorageHandle, 'lease' | 'close'
   readonly backend: StorageBackend;
   /** Encrypts with the configured key, or with the bot token if there is none. */
   readonly secretStore: SecretStore;
+  /** Whether the stored data is signed, although no key is set. */
+  isKeyMissing(): Promise<boolean>;
 }
 
 /** The stores of the leader. */
@@ -41,7 +44,8 @@ export async function connectStorage(
   const secret = key ?? botToken;
   const { backend, lease, close } = await openStorage(location, { secret });
   const signed = withSignatures(backend, key);
-  return { backend: signed, secretStore: createSecretStore(signed, secret), lease, close };
+  const isKeyMissing = async () => key === undefined && (await hasSignedData(backend));
+  return { backend: signed, secretStore: createSecretStore(signed, secret), isKeyMissing, lease, close };
 }
 
 const LEASE_LOST =
@@ -69,12 +73,15 @@ export async function createStorage(
 }
 
 async function loadStoresAsLeader(
-  { backend, lease, secretStore }: StorageConnection,
+  { backend, lease, secretStore, isKeyMissing }: StorageConnection,
   log: Logger,
   onLeaseLost: (error: SetupError) => void,
 ): Promise<LoadedStorage> {
   await lease.acquire({
-    beforeAttempt: () => assertReadableFormat(backend),
+    async beforeAttempt() {
+      await assertReadableFormat(backend);
+      if (await isKeyMissing()) throw new SetupError(formatMissingKey(backend.location));
+    },
     onWaiting: (reason, isOutage) => {
       const fields = { reason, data: backend.location };
       if (isOutage) log.warn('waiting for the database', fields);

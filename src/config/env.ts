@@ -25,10 +25,10 @@ export function createConfigError(program: string, issues: readonly string[], en
   return new ConfigError(createMasker(listEnvSecrets(env))(text));
 }
 
-/** Lists the values to mask: Slack and OCP secrets, and the passwords in URLs, both encoded and decoded. */
+/** Lists the values to mask: the key, Slack and OCP secrets, and the passwords in URLs, both encoded and decoded. */
 export function listEnvSecrets(env: Environment): string[] {
   return Object.entries(env).flatMap(([name, value = '']) => {
-    if (/^(SLACK|OCP)_.*(TOKEN|SECRET|PASSWORD)$/.test(name)) return [value];
+    if (/^(SLACK|OCP)_.*(TOKEN|SECRET|PASSWORD)$|^MOVEOUT_KEY$/.test(name)) return [value];
 
     const password = tryParseUrl(value)?.password ?? '';
     if (password !== '') return [password, decodeURIComponent(password)];

@@ -109,7 +109,9 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       // `secret` is the process's key, or its bot token if it has no key.
       const first = await openAsLeader(location, { secret: 'first', ttlSeconds: SHORT_TTL_SECONDS });
       const second = await openTestStorage(location, { secret: 'second' });
-      await expect(second.lease.acquire(CALLBACKS)).rejects.toThrow(/SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE/);
+      await expect(second.lease.acquire(CALLBACKS)).rejects.toThrow(
+        /SLACK_BOT_TOKEN.*MOVEOUT_KEY or MOVEOUT_KEY_FILE/,
+      );
 
       await first.close();
       const { lease } = await openAsLeader(location, { secret: 'second' });

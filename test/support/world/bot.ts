@@ -111,6 +111,7 @@ export function createBot(world: Surroundings) {
       connectStorage: async () => ({
         backend,
         secretStore: createSecretStore(backend),
+        isKeyMissing: async () => false,
         lease: {
           async acquire() {
             while (!storage.isReachable()) await sleep(SECOND);

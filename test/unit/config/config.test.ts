@@ -232,6 +232,26 @@ describe('the key', () => {
     expect(loadChangedConfig({ MOVEOUT_KEY_FILE: KEY_FILE }).key).toBe(KEY);
   });
 
+  it('can be a setting of its own, which is masked', () => {
+    const key = 'k'.repeat(32);
+
+    expect(loadChangedConfig({ MOVEOUT_KEY: key })).toMatchObject({
+      key,
+      secrets: expect.arrayContaining([key]),
+    });
+  });
+
+  it('is rejected, and not shown, if that setting is too short', () => {
+    expect(listBlamedSettings({ MOVEOUT_KEY: 'hidden'.padEnd(31, 'k') })).toEqual(['MOVEOUT_KEY']);
+  });
+
+  it('can be in both settings only if they agree', () => {
+    expect(loadChangedConfig({ MOVEOUT_KEY: KEY, MOVEOUT_KEY_FILE: KEY_FILE }).key).toBe(KEY);
+    expect(listBlamedSettings({ MOVEOUT_KEY: 'hidden'.repeat(6), MOVEOUT_KEY_FILE: KEY_FILE })).toEqual([
+      'MOVEOUT_KEY',
+    ]);
+  });
+
   it('is rejected if its file is empty', () => {
     expect(listBlamedSettings({ MOVEOUT_KEY_FILE: '/dev/null' })).toEqual(['MOVEOUT_KEY_FILE']);
   });
