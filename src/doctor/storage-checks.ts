@@ -18,7 +18,6 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
   };
   const createCheck = (name: string, run: DiagnosticCheck['run']): DiagnosticCheck => ({
     name,
-    addressSettings: setting,
     run: () => run().catch(explain),
   });
 

@@ -28,7 +28,7 @@ export interface DiagnosticCheck {
   readonly isMembersOnly?: boolean;
   /** Earlier checks in the list that must pass or warn first, so that one cause is reported only once. */
   readonly requires?: readonly DiagnosticCheck[];
-  /** The settings to review if the check gets no response. */
+  /** The settings to review if the check gets no response. Without any, it is only called too slow. */
   readonly addressSettings?: string;
   /** How long the whole check may take. Defaults to eight seconds. */
   readonly timeoutMs?: number;
@@ -55,7 +55,7 @@ export function runChecks(
   const results = new Map<string, Promise<CheckResult>>();
 
   async function runCheck(check: DiagnosticCheck): Promise<CheckResult> {
-    const { name, requires = [], addressSettings = 'the address', timeoutMs = CHECK_TIMEOUT_MS, run } = check;
+    const { name, requires = [], addressSettings, timeoutMs = CHECK_TIMEOUT_MS, run } = check;
 
     for (const prerequisite of requires) {
       const kind = (await results.get(prerequisite.name))?.kind;
@@ -69,7 +69,11 @@ export function runChecks(
       const outcome = await pTimeout(run(), { milliseconds: timeoutMs, message: false });
       if (outcome !== undefined) return { name, ...outcome };
 
-      const message = `There was no response within ${timeoutMs / 1_000} seconds. Check ${addressSettings} and the network.`;
+      const limit = `${timeoutMs / 1_000} seconds`;
+      const message =
+        addressSettings === undefined
+          ? `The check was too slow, and did not finish within ${limit}. Try again when the machine is less busy.`
+          : `There was no response within ${limit}. Check ${addressSettings} and the network.`;
       return { name, kind: 'failed', message };
     } catch (error) {
       return { name, kind: 'failed', message: describeFailure(error) };

@@ -137,3 +137,12 @@ describe('a user outside the channel', () => {
     expect(visibleChecks).toEqual(checks.filter(({ name }) => name.startsWith('Slack')));
   });
 });
+
+it('says that a check of the storage was too slow, and blames no setting', async () => {
+  const backend = { location: 'mysql://db/moveout', read: () => new Promise(() => {}) };
+
+  const result = await runDoctorCheck('Storage (mysql://db/moveout)', { backend });
+
+  expect(result).toMatchObject({ kind: 'failed', message: expect.stringContaining('too slow') });
+  expect(result?.message).not.toContain('MOVEOUT_');
+});
