@@ -17,7 +17,8 @@ Without --sign, this only reads, so it is safe while Moveout is running.
 Environment variables:
   MOVEOUT_DATA_DIR      the data directory (default: ./data)
   MOVEOUT_DATABASE_URL  the database, if Moveout uses one instead of a directory
-  MOVEOUT_KEY_FILE      the signing key; without it, signatures are not checked
+  MOVEOUT_KEY           the signing key; without it, signatures are not checked
+  MOVEOUT_KEY_FILE      a file that holds that key instead
   SLACK_BOT_TOKEN       lets --sign re-encrypt passwords stored before the key
 
 Exit codes:
@@ -26,8 +27,34 @@ Exit codes:
   2  the check could not run, for example because there is no data
 
 Examples:
-  moveout verify /backup/moveout
+  moveout verify moveout.backup --env .env
   moveout verify --env .env --sign`;
+
+export const BACKUP_HELP = `
+The file holds the requests and their encrypted secrets, from the configured
+directory or database. It holds neither the settings nor the key.
+
+Exit codes:
+  0  the backup was made
+  1  the backup was made, but has unusable records, which are named
+  2  no backup was made
+
+Example:
+  moveout backup moveout.backup --env .env`;
+
+export const RESTORE_HELP = `
+This checks the whole file, and saves the current data as a new backup beside
+it. It then replaces the data in the configured directory or database. At its
+next start, Moveout pauses every approved request that has migrations left to
+start, because it may have been canceled after the backup.
+
+Exit codes:
+  0  the backup was restored
+  1  the backup was restored with --force, and has unusable records
+  2  the restore was refused or did not finish
+
+Example:
+  moveout restore moveout.backup --env .env`;
 
 export const SIMULATE_OCP_HELP = `
 OCP hz manages example clusters, and OCP sh can take them over. The settings

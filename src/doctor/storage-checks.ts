@@ -64,6 +64,6 @@ async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
     return { kind: 'passed', message: 'There is no data yet, so this is a new installation.' };
   }
   const { problems } = await verifyRequests(backend);
-  if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
+  if (problems.length > 0) throw new CheckFailedError(problems.map(({ message }) => message).join(' '));
   return { kind: 'passed' };
 }

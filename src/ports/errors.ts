@@ -34,6 +34,12 @@ export class SlackError extends OperationalError {
 export class DamagedRecordError extends OperationalError {
   override readonly name = 'DamagedRecordError';
   readonly code = 'record-damaged';
+  /** The message without its remedy: which file cannot be used, and why. */
+  readonly finding: string;
+  constructor(finding: string, remedy?: string) {
+    super(remedy === undefined ? finding : `${finding} ${remedy}`);
+    this.finding = finding;
+  }
 }
 
 /** A storage operation failed and changed nothing, so it can be retried. The message is a sentence for users. */

@@ -51,9 +51,8 @@ export async function createScratchServer() {
   // systemd puts such a link in place of a dynamic user's data directory.
   symlinkSync('private/moveout', locate('var/lib/moveout'));
   cpSync('dist', locate('opt/moveout/dist'), { recursive: true });
-  writeFileSync(locate('etc/moveout.env'), '');
   installCommand('sudo', 'exec env "$@"');
   installCommand('systemctl', 'echo "$@" >> "$ROOT/systemctl.log"');
 
-  return { locate, read, installCommand, paste };
+  return { locate, paste };
 }

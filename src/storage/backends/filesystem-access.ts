@@ -6,7 +6,7 @@ import { STAGING_DIRECTORY } from './filesystem-directories.ts';
 import { ignoreErrorCode } from './filesystem-errors.ts';
 
 const { R_OK, W_OK, X_OK } = constants;
-const ROOT_USER_ID = 0;
+export const ROOT_USER_ID = 0;
 
 const FOLDERS = ['active', 'archive', 'sealed', STAGING_DIRECTORY];
 const TOP_LEVEL_FILE_PATTERN = /^(version|alive\.json|lease-\d+)$/;
@@ -76,6 +76,6 @@ async function isOwnedByRoot(path: string): Promise<boolean> {
 }
 
 /** Returns the path if it exists, and otherwise its nearest parent that does. */
-async function findExistingPath(path: string): Promise<string> {
+export async function findExistingPath(path: string): Promise<string> {
   return (await ignoreErrorCode('ENOENT', stat(path))) === undefined ? findExistingPath(dirname(path)) : path;
 }

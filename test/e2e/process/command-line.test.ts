@@ -32,6 +32,8 @@ describe('the moveout command', () => {
       topics: "that command's options, settings and exit codes",
       help: /--sign.*--env <file>.*MOVEOUT_KEY_FILE.*Exit codes/s,
     },
+    { line: 'backup --help', topics: 'its file and exit codes', help: /<file>.*Exit codes/s },
+    { line: 'restore --help', topics: 'its option and exit codes', help: /--force.*Exit codes/s },
     {
       line: 'help simulate-ocp',
       topics: "that command's settings and exit codes",
@@ -210,9 +212,9 @@ describe('a command that cannot run', () => {
       reason: /contains no Moveout data/,
     },
     {
-      situation: 'the location to verify is a file',
+      situation: 'the location to verify is a file, but no backup',
       buildArgs: () => ['verify', 'package.json'],
-      reason: /is not a directory/,
+      reason: /is not a backup/,
     },
     {
       situation: 'the database to verify refuses the connection',

@@ -33,11 +33,11 @@ describe('a storage outage', () => {
   it('includes a write whose outcome is unknown, but not a damaged record', () => {
     expect(isStorageError(outage)).toBe(true);
     expect(isStorageError(new WriteOutcomeUnknownError(cause))).toBe(true);
-    expect(isStorageError(new DamagedRecordError())).toBe(false);
+    expect(isStorageError(new DamagedRecordError('Damaged.'))).toBe(false);
   });
 
   it('is not ignored like a damaged record, because the next read may succeed', () => {
-    expect(ignoreDamagedRecord(new DamagedRecordError())).toBeUndefined();
+    expect(ignoreDamagedRecord(new DamagedRecordError('Damaged.'))).toBeUndefined();
     expect(() => ignoreDamagedRecord(outage)).toThrow('Down');
   });
 });

@@ -1,0 +1,85 @@
+/** `moveout restore`: replaces all data in the configured storage with a backup's, while Moveout is stopped. */
+import { dirname, join, resolve } from 'node:path';
+import type { Config } from '../config/config.ts';
+import { SetupError } from '../ports/errors.ts';
+import { switchToOwner } from '../storage/backends/filesystem-owner.ts';
+import { loadBackup } from '../storage/backup/backup.ts';
+import { writeBackupFile } from '../storage/backup/backup-file.ts';
+import { restoreSnapshot } from '../storage/backup/restore.ts';
+import { assertNotSimulated, isSnapshotSigned, type Snapshot } from '../storage/backup/snapshot.ts';
+import { formatMissingKey, hasSignedData } from '../storage/missing-key.ts';
+import {
+  acquireIdleLease,
+  printLine,
+  printResult,
+  runStorageCommand,
+  withStorage,
+} from './storage-command.ts';
+
+const UNUSABLE_RECORDS =
+  'Nothing was restored, because the backup has unusable records. If another key signed them, set that key. Otherwise, use another backup, or add --force to restore them as they are.';
+const FORCED_RESULT =
+  'Moveout will skip the unusable records. Only if you trust this backup, and it predates the key, run `moveout verify --sign`.';
+const SAVE_REMEDY =
+  'Nothing was restored, because the current data must be saved there first. Copy the backup to a writable folder with free space, and restore that copy.';
+
+export function runRestore(givenFile: string, { isForced }: { readonly isForced: boolean }): Promise<void> {
+  const file = resolve(givenFile);
+
+  return runStorageCommand(givenFile, async (config) => {
+    assertRealInstallation(config);
+
+    const { snapshot, verification } = await loadBackup(file, config.key);
+    if (config.key === undefined && isSnapshotSigned(snapshot)) throw new SetupError(formatMissingKey(file));
+
+    const hasUnusableRecords = verification.problems.length > 0;
+    printResult(`Checked ${file}`, verification);
+    if (hasUnusableRecords && !isForced) throw new SetupError(UNUSABLE_RECORDS);
+
+    await replaceData(config, snapshot, dirname(file));
+    printLine('When Moveout starts, it pauses every approved request that has migrations left to start.');
+    if (hasUnusableRecords) printLine(FORCED_RESULT);
+    return verification;
+  });
+}
+
+function assertRealInstallation({ isPractice, slack, ocps }: Config): void {
+  if (isPractice)
+    throw new SetupError(
+      'Practice mode keeps no data. To restore a real installation, remove MOVEOUT_PRACTICE.',
+    );
+  if (slack === undefined) {
+    throw new SetupError(
+      "No Slack tokens are set, so these are not the service's settings. Pass its settings file with --env.",
+    );
+  }
+  if (ocps.length === 0) {
+    throw new SetupError(
+      'Real requests must not run against simulated OCPs. Set OCP_NAMES to your real ones.',
+    );
+  }
+}
+
+async function replaceData(config: Config, snapshot: Snapshot, backupFolder: string): Promise<void> {
+  const { location, runAsCaller } = await switchToOwner(config.storageLocation);
+
+  await withStorage(location, config, async ({ backend, lease }) => {
+    // Acquiring the lease writes to the storage, so a wrong one must be rejected first.
+    await assertNotSimulated(backend);
+    if (config.key === undefined && (await hasSignedData(backend)))
+      throw new SetupError(formatMissingKey(backend.location));
+
+    await acquireIdleLease(lease);
+    await restoreSnapshot(backend, snapshot, (replaced) =>
+      runAsCaller(() => saveReplaced(replaced, backupFolder)),
+    );
+    printLine(`Restored the backup to ${backend.location}`);
+  });
+}
+
+async function saveReplaced(replaced: Snapshot, folder: string): Promise<void> {
+  const time = new Date().toISOString().replaceAll(/[:.]/g, '-');
+  const file = join(folder, `moveout-before-restore-${time}.backup`);
+  await writeBackupFile(file, replaced, SAVE_REMEDY);
+  printLine(`Saved the current data to ${file}`);
+}

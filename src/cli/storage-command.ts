@@ -1,0 +1,92 @@
+/** What `verify`, `backup` and `restore` share: their settings, exit codes, lease and report. */
+import { type Config, loadConfig } from '../config/config.ts';
+import { listEnvSecrets, normalizeEnv } from '../config/env.ts';
+import { formatError } from '../lib/errors.ts';
+import { createMasker } from '../lib/redaction.ts';
+import { SetupError } from '../ports/errors.ts';
+import type { Lease } from '../storage/lease.ts';
+import { formatMissingKey } from '../storage/missing-key.ts';
+import type { Verification } from '../storage/request-store.ts';
+import { openStorage } from '../storage/storage.ts';
+import type { StorageHandle } from '../storage/storage-handle.ts';
+
+/**
+ * Loads the settings, runs a command and prints what it has verified. Sets the exit code to 1 if a record is unusable,
+ * and to 2 if the command throws.
+ *
+ * @param argument The command's argument, so that a password in it is masked.
+ * @param command Resolves to `undefined` if it has verified no records.
+ */
+export async function runStorageCommand(
+  argument: string | undefined,
+  command: (config: Config) => Promise<Verification | undefined>,
+): Promise<void> {
+  let secrets = listEnvSecrets({ argument });
+  try {
+    // NODE_ENV is dropped because `loadConfig` requires Slack tokens in production, and reading the data needs none.
+    const { NODE_ENV: _, ...env } = normalizeEnv();
+    const config = loadConfig(env);
+    secrets = [...secrets, ...config.secrets];
+
+    const verification = await command(config);
+    if (verification === undefined) return;
+
+    printLine(`Intact requests: ${verification.requests}`);
+    printLine(`Unusable records: ${verification.problems.length}`);
+    printLine(`Signatures: ${config.key === undefined ? 'not checked, because no key is set' : 'checked'}`);
+    process.exitCode = verification.problems.length === 0 ? 0 : 1;
+  } catch (error) {
+    process.stderr.write(createMasker(secrets)(`${formatError(error)}\n`));
+    process.exitCode = 2;
+  }
+}
+
+/** Opens the storage for the duration of `work`. Its backend neither writes nor checks signatures. */
+export async function withStorage<T>(
+  location: string,
+  { key, slack }: Config,
+  work: (storage: StorageHandle) => Promise<T>,
+): Promise<T> {
+  const storage = await openStorage(location, { secret: key ?? slack?.botToken ?? '' });
+  try {
+    return await work(storage);
+  } finally {
+    // A lease that cannot be released expires, so that failure must not hide the command's result.
+    await storage.close().catch(() => undefined);
+  }
+}
+
+/** Takes the lease. It waits for that of a killed process to expire, but throws if its holder is running. */
+export function acquireIdleLease(lease: Lease): Promise<void> {
+  return lease.acquire({
+    onWaiting(reason, isOutage) {
+      if (isOutage) throw new SetupError(reason);
+      printLine('Checking whether Moveout is still running. This can take 20 seconds.');
+    },
+    onHolderAlive() {
+      throw new SetupError(
+        'Moveout is running on this storage. Stop it and every standby, and run this command again.',
+      );
+    },
+    onLost() {
+      process.stderr.write(
+        'Another process took over the storage. Stop Moveout, and run this command again.\n',
+      );
+      process.exit(2);
+    },
+  });
+}
+
+/** Prints each unusable record, and then what the command has done. */
+export function printResult(result: string, verification: Verification | undefined): void {
+  for (const { message } of verification?.problems ?? []) printLine(message);
+  printLine(result);
+}
+
+export function warnOfMissingKey(location: string): void {
+  process.stderr.write(`Warning: ${formatMissingKey(location)}\n`);
+}
+
+export function printLine(line: string): void {
+  process.stdout.write(`${line}\n`);
+}
