@@ -8,7 +8,7 @@ import { createSecretStore } from '../secrets/secret-store.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
 import { assertReadableFormat } from '../storage/format-version.ts';
 import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
-import { formatMissingKey, hasSignedData } from '../storage/missing-key.ts';
+import { formatMissingKey, isKeyMissing } from '../storage/missing-key.ts';
 import { openRequestStore } from '../storage/request-store.ts';
 import { openStorage } from '../storage/storage.ts';
 import type { StorageHandle } from '../storage/storage-handle.ts';
@@ -44,8 +44,13 @@ export async function connectStorage(
   const secret = key ?? botToken;
   const { backend, lease, close } = await openStorage(location, { secret });
   const signed = withSignatures(backend, key);
-  const isKeyMissing = async () => key === undefined && (await hasSignedData(backend));
-  return { backend: signed, secretStore: createSecretStore(signed, secret), isKeyMissing, lease, close };
+  return {
+    backend: signed,
+    secretStore: createSecretStore(signed, secret),
+    isKeyMissing: () => isKeyMissing(backend, key),
+    lease,
+    close,
+  };
 }
 
 const LEASE_LOST =

@@ -1,17 +1,18 @@
 /** `moveout restore`: replaces all data in the configured storage with a backup's, while Moveout is stopped. */
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Config } from '../config/config.ts';
 import { SetupError } from '../ports/errors.ts';
 import { switchToOwner } from '../storage/backends/filesystem-owner.ts';
-import { loadBackup } from '../storage/backup/backup.ts';
+import { assertNotSimulated, loadBackup } from '../storage/backup/backup.ts';
 import { writeBackupFile } from '../storage/backup/backup-file.ts';
 import { restoreSnapshot } from '../storage/backup/restore.ts';
-import { assertNotSimulated, isSnapshotSigned, type Snapshot } from '../storage/backup/snapshot.ts';
-import { formatMissingKey, hasSignedData } from '../storage/missing-key.ts';
+import { isSnapshotKeyMissing, type Snapshot } from '../storage/backup/snapshot.ts';
+import { formatMissingKey, isKeyMissing } from '../storage/missing-key.ts';
 import {
-  acquireIdleLease,
+  acquireLeaseIfStopped,
   printLine,
-  printResult,
+  printProblems,
+  resolveBackupFile,
   runStorageCommand,
   withStorage,
 } from './storage-command.ts';
@@ -19,21 +20,21 @@ import {
 const UNUSABLE_RECORDS =
   'Nothing was restored, because the backup has unusable records. If another key signed them, set that key. Otherwise, use another backup, or add --force to restore them as they are.';
 const FORCED_RESULT =
-  'Moveout will skip the unusable records. Only if you trust this backup, and it predates the key, run `moveout verify --sign`.';
+  'Moveout will skip the unusable records, and cannot protect their hosts. If they are "not signed" because you made this backup before you set the key, and you trust it, run `moveout verify --sign`.';
 const SAVE_REMEDY =
   'Nothing was restored, because the current data must be saved there first. Copy the backup to a writable folder with free space, and restore that copy.';
 
 export function runRestore(givenFile: string, { isForced }: { readonly isForced: boolean }): Promise<void> {
-  const file = resolve(givenFile);
-
   return runStorageCommand(givenFile, async (config) => {
+    const file = resolveBackupFile(givenFile);
     assertRealInstallation(config);
 
     const { snapshot, verification } = await loadBackup(file, config.key);
-    if (config.key === undefined && isSnapshotSigned(snapshot)) throw new SetupError(formatMissingKey(file));
+    if (isSnapshotKeyMissing(snapshot, config.key)) throw new SetupError(formatMissingKey(file));
 
     const hasUnusableRecords = verification.problems.length > 0;
-    printResult(`Checked ${file}`, verification);
+    printProblems(verification);
+    printLine(`Checked ${file}`);
     if (hasUnusableRecords && !isForced) throw new SetupError(UNUSABLE_RECORDS);
 
     await replaceData(config, snapshot, dirname(file));
@@ -44,10 +45,11 @@ export function runRestore(givenFile: string, { isForced }: { readonly isForced:
 }
 
 function assertRealInstallation({ isPractice, slack, ocps }: Config): void {
-  if (isPractice)
+  if (isPractice) {
     throw new SetupError(
       'Practice mode keeps no data. To restore a real installation, remove MOVEOUT_PRACTICE.',
     );
+  }
   if (slack === undefined) {
     throw new SetupError(
       "No Slack tokens are set, so these are not the service's settings. Pass its settings file with --env.",
@@ -66,10 +68,9 @@ async function replaceData(config: Config, snapshot: Snapshot, backupFolder: str
   await withStorage(location, config, async ({ backend, lease }) => {
     // Acquiring the lease writes to the storage, so a wrong one must be rejected first.
     await assertNotSimulated(backend);
-    if (config.key === undefined && (await hasSignedData(backend)))
-      throw new SetupError(formatMissingKey(backend.location));
+    if (await isKeyMissing(backend, config.key)) throw new SetupError(formatMissingKey(backend.location));
 
-    await acquireIdleLease(lease);
+    await acquireLeaseIfStopped(lease);
     await restoreSnapshot(backend, snapshot, (replaced) =>
       runAsCaller(() => saveReplaced(replaced, backupFolder)),
     );

@@ -1,9 +1,10 @@
 /** What `verify`, `backup` and `restore` share: their settings, exit codes, lease and report. */
+import { resolve } from 'node:path';
 import { type Config, loadConfig } from '../config/config.ts';
 import { listEnvSecrets, normalizeEnv } from '../config/env.ts';
 import { formatError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
-import { SetupError } from '../ports/errors.ts';
+import { SetupError, StorageError } from '../ports/errors.ts';
 import type { Lease } from '../storage/lease.ts';
 import { formatMissingKey } from '../storage/missing-key.ts';
 import type { Verification } from '../storage/request-store.ts';
@@ -41,6 +42,16 @@ export async function runStorageCommand(
   }
 }
 
+/** Returns the absolute path of a command's file. A URL is rejected without being quoted, because it may hold a password. */
+export function resolveBackupFile(argument: string): string {
+  if (/^mysql:|:\/\/|\/$/i.test(argument)) {
+    throw new SetupError(
+      'Name a file, such as moveout.backup. The directory or database comes from the settings.',
+    );
+  }
+  return resolve(argument);
+}
+
 /** Opens the storage for the duration of `work`. Its backend neither writes nor checks signatures. */
 export async function withStorage<T>(
   location: string,
@@ -50,6 +61,12 @@ export async function withStorage<T>(
   const storage = await openStorage(location, { secret: key ?? slack?.botToken ?? '' });
   try {
     return await work(storage);
+  } catch (error) {
+    // Database errors already include their own advice.
+    if (!(error instanceof StorageError) || location.startsWith('mysql://')) throw error;
+    throw new SetupError(
+      `${error.message} Make sure that ${storage.backend.location} is a directory with free disk space, and that everything in it belongs to Moveout's user, even if you use sudo. If a file stays unreadable, move it elsewhere.`,
+    );
   } finally {
     // A lease that cannot be released expires, so that failure must not hide the command's result.
     await storage.close().catch(() => undefined);
@@ -57,7 +74,7 @@ export async function withStorage<T>(
 }
 
 /** Takes the lease. It waits for that of a killed process to expire, but throws if its holder is running. */
-export function acquireIdleLease(lease: Lease): Promise<void> {
+export function acquireLeaseIfStopped(lease: Lease): Promise<void> {
   return lease.acquire({
     onWaiting(reason, isOutage) {
       if (isOutage) throw new SetupError(reason);
@@ -77,10 +94,8 @@ export function acquireIdleLease(lease: Lease): Promise<void> {
   });
 }
 
-/** Prints each unusable record, and then what the command has done. */
-export function printResult(result: string, verification: Verification | undefined): void {
+export function printProblems(verification: Verification | undefined): void {
   for (const { message } of verification?.problems ?? []) printLine(message);
-  printLine(result);
 }
 
 export function warnOfMissingKey(location: string): void {

@@ -8,16 +8,16 @@ import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
 import { switchToOwner } from '../storage/backends/filesystem-owner.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
 import { loadBackup } from '../storage/backup/backup.ts';
-import { isSnapshotSigned } from '../storage/backup/snapshot.ts';
-import { assertCurrentData } from '../storage/format-version.ts';
-import { hasSignedData } from '../storage/missing-key.ts';
+import { isSnapshotKeyMissing } from '../storage/backup/snapshot.ts';
+import { assertHasData } from '../storage/format-version.ts';
+import { isKeyMissing } from '../storage/missing-key.ts';
 import { signAllRecords } from '../storage/record-signer.ts';
 import { type Verification, verifyRequests } from '../storage/request-store.ts';
 import type { StorageHandle } from '../storage/storage-handle.ts';
 import {
-  acquireIdleLease,
+  acquireLeaseIfStopped,
   printLine,
-  printResult,
+  printProblems,
   runStorageCommand,
   warnOfMissingKey,
   withStorage,
@@ -33,7 +33,7 @@ export function runVerify({ location: givenLocation, isSigning }: VerifyOptions)
   return runStorageCommand(givenLocation, async (config) => {
     const location = givenLocation ?? config.storageLocation;
 
-    if ((await classifyLocation(location)) === 'file') {
+    if ((await classifyLocation(location)) === 'file' && givenLocation !== undefined) {
       if (isSigning) throw new SetupError('--sign signs only stored data. To check a backup, leave it out.');
       return verifyBackup(resolve(location), config);
     }
@@ -59,18 +59,20 @@ async function classifyLocation(location: string): Promise<'storage' | 'file'> {
 
 async function verifyBackup(file: string, { key }: Config): Promise<Verification> {
   const { snapshot, verification } = await loadBackup(file, key);
-  if (key === undefined && isSnapshotSigned(snapshot)) warnOfMissingKey(file);
+  if (isSnapshotKeyMissing(snapshot, key)) warnOfMissingKey(file);
 
-  printResult(`Checked ${file}`, verification);
+  printProblems(verification);
+  printLine(`Checked ${file}`);
   return verification;
 }
 
 async function verifyStorage({ backend }: StorageHandle, { key }: Config): Promise<Verification> {
-  await assertCurrentData(backend);
-  if (key === undefined && (await hasSignedData(backend))) warnOfMissingKey(backend.location);
+  await assertHasData(backend);
+  if (await isKeyMissing(backend, key)) warnOfMissingKey(backend.location);
 
   const verification = await verifyRequests(withSignatures(backend, key));
-  printResult(`Checked ${backend.location}`, verification);
+  printProblems(verification);
+  printLine(`Checked ${backend.location}`);
   return verification;
 }
 
@@ -82,17 +84,18 @@ async function signAndVerify(location: string, config: Config): Promise<Verifica
     );
   }
 
+  // The library must be loaded first, because the owner may lack access to the program's directory.
   await loadAge();
-  const owner = await switchToOwner(location);
+  const access = await switchToOwner(location);
 
-  return withStorage(owner.location, config, async (storage) => {
+  return withStorage(access.location, config, async (storage) => {
     const { backend, lease } = storage;
 
     // Acquiring the lease writes to the location, so a wrong one must be rejected first.
-    await assertCurrentData(backend);
-    await acquireIdleLease(lease);
+    await assertHasData(backend);
+    await acquireLeaseIfStopped(lease);
     // The previous holder may have replaced the data after that check.
-    await assertCurrentData(backend);
+    await assertHasData(backend);
 
     printLine(`Files signed: ${await signAllRecords(backend, key)}`);
     await reencryptSecrets(backend, key, slack?.botToken ?? '');

@@ -72,7 +72,7 @@ export function runChecks(
       const limit = `${timeoutMs / 1_000} seconds`;
       const message =
         addressSettings === undefined
-          ? `The check was too slow, and did not finish within ${limit}. Try again when the machine is less busy.`
+          ? `The check was too slow, and did not finish within ${limit}. The machine or the network may be busy, so try again.`
           : `There was no response within ${limit}. Check ${addressSettings} and the network.`;
       return { name, kind: 'failed', message };
     } catch (error) {

@@ -1,4 +1,4 @@
-/** Notices signed data while no key is set. Moveout would accept forged records, and drop the signatures of others. */
+/** Notices signed data while no key is set. Moveout would accept forged records, and unsign those that it rewrites. */
 import { ignoreOperationalError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
@@ -11,12 +11,14 @@ export function formatMissingKey(location: string): string {
 }
 
 /**
- * Whether the heartbeat is signed or, without a usable one, an active request is. The heartbeat comes first, because
- * it shows how Moveout last ran. Needs no lease.
+ * Whether the data is signed, although there is no key. The heartbeat decides, because it shows how Moveout last ran.
+ * Without a usable one, any signed active request does. Needs no lease.
  *
- * @param backend Must not be wrapped in `withSignatures`, which hides them.
+ * @param backend Must not be wrapped in `withSignatures`, which removes the signatures when it reads.
  */
-export async function hasSignedData(backend: StorageBackend): Promise<boolean> {
+export async function isKeyMissing(backend: StorageBackend, key: string | undefined): Promise<boolean> {
+  if (key !== undefined) return false;
+
   async function isSigned(path: string): Promise<boolean> {
     const stored = await backend.read(path).catch(ignoreUnreadable);
     return stored !== undefined && hasSignature(path, stored);

@@ -8,7 +8,7 @@ import { ignoreErrorCode } from './filesystem-errors.ts';
 const { R_OK, W_OK, X_OK } = constants;
 export const ROOT_USER_ID = 0;
 
-const FOLDERS = ['active', 'archive', 'sealed', STAGING_DIRECTORY];
+export const DATA_FOLDERS = ['active', 'archive', 'sealed', STAGING_DIRECTORY];
 const TOP_LEVEL_FILE_PATTERN = /^(version|alive\.json|lease-\d+)$/;
 /** Matches the name of a request's record, or of its secrets. */
 const REQUEST_FILE_PATTERN = /MO-[\w-]+(\.json)?$/;
@@ -57,7 +57,7 @@ async function listRequiredAccess(directory: string): Promise<RequiredAccess[]> 
   for (const name of await listNames(directory)) {
     const path = join(directory, name);
     if (TOP_LEVEL_FILE_PATTERN.test(name)) entries.push({ path, mode: R_OK });
-    if (!FOLDERS.includes(name)) continue;
+    if (!DATA_FOLDERS.includes(name)) continue;
 
     entries.push({ path, mode: R_OK | W_OK | X_OK });
     for (const fileName of await listNames(path)) {

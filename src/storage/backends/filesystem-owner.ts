@@ -2,9 +2,11 @@
  * Lets root access a data directory as its owner. Moveout can then read what a command writes there, and a link in the
  * directory cannot make root read or replace another file.
  */
-import { stat } from 'node:fs/promises';
-import { relative, resolve } from 'node:path';
-import { findExistingPath, ROOT_USER_ID } from './filesystem-access.ts';
+import { lstat, stat } from 'node:fs/promises';
+import { join, relative, resolve } from 'node:path';
+import { VERSION_FILE } from '../../ports/storage.ts';
+import { DATA_FOLDERS, findExistingPath, ROOT_USER_ID } from './filesystem-access.ts';
+import { ignoreErrorCode } from './filesystem-errors.ts';
 
 /** How a command reaches the storage, and its user's own files. */
 export interface OwnerAccess {
@@ -26,9 +28,10 @@ export async function switchToOwner(location: string): Promise<OwnerAccess> {
 
   const directory = resolve(location);
   const existingDirectory = await findExistingPath(directory);
-  const { uid, gid } = await stat(existingDirectory);
-  if (uid === ROOT_USER_ID) return unchanged;
+  const owner = await findOwner(existingDirectory);
+  if (owner === undefined) return unchanged;
 
+  const { uid, gid } = owner;
   const callerGid = process.getegid?.() ?? gid;
   function becomeOwner(): void {
     process.setegid?.(gid);
@@ -47,4 +50,17 @@ export async function switchToOwner(location: string): Promise<OwnerAccess> {
       return work().finally(becomeOwner);
     },
   };
+}
+
+/**
+ * Finds the user other than root to whom the directory belongs. Root may own a volume to which that user writes, so the
+ * owner of a link to it, or of Moveout's entries in it, counts too.
+ */
+async function findOwner(directory: string): Promise<{ uid: number; gid: number } | undefined> {
+  const paths = [directory, ...[VERSION_FILE, ...DATA_FOLDERS].map((name) => join(directory, name))];
+  const entries = await Promise.all([
+    stat(directory),
+    ...paths.map((path) => ignoreErrorCode('ENOENT', lstat(path))),
+  ]);
+  return entries.find((entry) => entry !== undefined && entry.uid !== ROOT_USER_ID);
 }

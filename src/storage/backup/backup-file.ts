@@ -32,8 +32,9 @@ export async function writeBackupFile(file: string, snapshot: Snapshot, remedy: 
   const createdFiles = [stagedFile];
   try {
     await fs.writeFile(stagedFile, bytes, { flag: 'wx', mode: 0o600, flush: true });
-    if (!bytes.equals(await fs.readFile(stagedFile)))
+    if (!bytes.equals(await fs.readFile(stagedFile))) {
       throw new SetupError(`${file} was not stored correctly. ${remedy}`);
+    }
 
     // A rename would replace another file, and not every file system has hard links. So the name is claimed first.
     await fs.writeFile(file, '', { flag: 'wx', mode: 0o600 });
@@ -43,8 +44,9 @@ export async function writeBackupFile(file: string, snapshot: Snapshot, remedy: 
   } catch (error) {
     await Promise.allSettled(createdFiles.map((path) => fs.rm(path)));
     if (!isSystemError(error)) throw error;
-    if (error.code === 'EEXIST')
+    if (error.code === 'EEXIST') {
       throw new SetupError(`${file} already exists. Rename it, or choose another name.`);
+    }
     throw new SetupError(`${file} cannot be written: ${formatSystemError(error)}. ${remedy}`);
   }
 }
@@ -65,8 +67,9 @@ export async function readBackupFile(file: string): Promise<Snapshot> {
   const hasValidChecksum = formatHeader(body).equals(bytes.subarray(0, headerLength));
   // A parser's error is dropped, because it may quote the file.
   const snapshot = hasValidChecksum ? await parseEntries(body).catch(() => undefined) : undefined;
-  if (snapshot === undefined)
+  if (snapshot === undefined) {
     throw new SetupError(`${file} is incomplete or damaged. Copy it again, or use another backup.`);
+  }
   return snapshot;
 }
 

@@ -1,16 +1,17 @@
 /** Decides which data may become a backup, and which backup may be used. */
 import { DamagedRecordError, SetupError } from '../../ports/errors.ts';
-import { type StorageBackend, VERSION_FILE } from '../../ports/storage.ts';
+import { SIMULATED_OCP_FILES, type StorageBackend, VERSION_FILE } from '../../ports/storage.ts';
 import {
   FORMAT_VERSION,
   formatRefusal,
+  ignoreMissingTable,
   parseVersion,
   readVersion,
   type StoredVersion,
 } from '../format-version.ts';
 import type { Verification } from '../request-store.ts';
 import { readBackupFile } from './backup-file.ts';
-import { assertNotSimulated, type Snapshot, takeSnapshot, verifySnapshot } from './snapshot.ts';
+import { type Snapshot, takeSnapshot, verifySnapshot } from './snapshot.ts';
 
 /**
  * Takes the snapshot for a backup, and changes nothing. Data of another format is accepted, because an upgrade makes
@@ -23,19 +24,21 @@ export async function collectBackup(
   key: string | undefined,
 ): Promise<{ snapshot: Snapshot; verification: Verification | undefined }> {
   await assertNotSimulated(backend);
-  assertKnownFormat(backend.location, await readVersion(backend));
+  assertCanBackUp(backend.location, await readVersion(backend));
 
   const snapshot = await takeSnapshot(backend);
   const version = parseVersion(snapshot.get(VERSION_FILE));
-  assertKnownFormat(backend.location, version);
+  // A restore may have begun meanwhile.
+  assertCanBackUp(backend.location, version);
 
   if (version.kind !== 'current') return { snapshot, verification: undefined };
   return { snapshot, verification: await verifySnapshot(snapshot, backend.location, key) };
 }
 
-function assertKnownFormat(location: string, version: StoredVersion): void {
-  if (version.kind !== 'current' && version.kind !== 'other')
+function assertCanBackUp(location: string, version: StoredVersion): void {
+  if (version.kind !== 'current' && version.kind !== 'other') {
     throw new SetupError(formatRefusal(location, version));
+  }
 }
 
 /**
@@ -69,4 +72,14 @@ export async function loadBackup(
     error instanceof DamagedRecordError ? new DamagedRecordError(error.finding) : error,
   );
   return { snapshot, verification: { requests, problems: findings } };
+}
+
+/** Throws if the storage has a simulated OCP's file. */
+export async function assertNotSimulated(backend: StorageBackend): Promise<void> {
+  for (const file of Object.values(SIMULATED_OCP_FILES)) {
+    if ((await backend.read(file).catch(ignoreMissingTable)) === undefined) continue;
+    throw new SetupError(
+      `${backend.location} contains ${file}, the file of a simulated OCP. Simulated and real requests must never mix, so use the settings of a real installation.`,
+    );
+  }
 }

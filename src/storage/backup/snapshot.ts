@@ -1,8 +1,7 @@
 /** Reads and checks everything that a backup holds. */
-import { SetupError, StorageError } from '../../ports/errors.ts';
-import { SIMULATED_OCP_FILES, type StorageBackend, VERSION_FILE } from '../../ports/storage.ts';
+import { StorageError } from '../../ports/errors.ts';
+import { type StorageBackend, VERSION_FILE } from '../../ports/storage.ts';
 import { hasSignature, withSignatures } from '../backends/signing.ts';
-import { ignoreMissingTable } from '../format-version.ts';
 import { type Verification, verifyRequests } from '../request-store.ts';
 
 /**
@@ -15,7 +14,7 @@ export type Snapshot = ReadonlyMap<string, Buffer>;
  * The folders in the order in which a running Moveout's data must be read. A request's secrets are stored before the
  * request, and its archived copy before its active file is removed.
  */
-const FOLDERS = ['active', 'sealed', 'archive'];
+const READ_ORDER = ['active', 'sealed', 'archive'];
 
 /** Whether a snapshot may have this path. No such path leads outside the storage. */
 export function isSnapshotPath(path: string): boolean {
@@ -32,22 +31,28 @@ export async function takeSnapshot(backend: StorageBackend): Promise<Snapshot> {
     if (content !== undefined) snapshot.set(path, content);
   }
 
-  // A large archive takes seconds. The second round catches up with the requests that changed or reopened meanwhile.
-  for (const folder of [...FOLDERS, ...FOLDERS]) {
-    const paths = (await backend.list(folder)).map((name) => `${folder}/${name}`).filter(isSnapshotPath);
-    for (const path of paths) {
-      if (folder !== 'archive' || !snapshot.has(path)) await copy(path);
+  async function copyFolders(): Promise<void> {
+    for (const folder of READ_ORDER) {
+      const paths = (await backend.list(folder)).map((name) => `${folder}/${name}`).filter(isSnapshotPath);
+      for (const path of paths) {
+        const isCopiedArchive = folder === 'archive' && snapshot.has(path);
+        if (!isCopiedArchive) await copy(path);
+      }
     }
   }
+
+  await copyFolders();
+  // A large archive takes seconds, so a second round reads the requests that are active or newly archived by then.
+  await copyFolders();
 
   // The version comes last, so that it shows a restore that has begun meanwhile.
   await copy(VERSION_FILE);
   return snapshot;
 }
 
-/** Whether any key has signed any of the records. */
-export function isSnapshotSigned(snapshot: Snapshot): boolean {
-  return [...snapshot].some(([path, content]) => hasSignature(path, content));
+/** Whether any record is signed, although there is no key. */
+export function isSnapshotKeyMissing(snapshot: Snapshot, key: string | undefined): boolean {
+  return key === undefined && [...snapshot].some(([path, content]) => hasSignature(path, content));
 }
 
 /**
@@ -72,14 +77,4 @@ export function verifySnapshot(
     remove: refuseChange,
   };
   return verifyRequests(withSignatures(backend, key));
-}
-
-/** A request that was approved for a simulated cluster must never run against a real one with the same name. */
-export async function assertNotSimulated(backend: StorageBackend): Promise<void> {
-  for (const file of Object.values(SIMULATED_OCP_FILES)) {
-    if ((await backend.read(file).catch(ignoreMissingTable)) === undefined) continue;
-    throw new SetupError(
-      `${backend.location} contains ${file}, the file of a simulated OCP. Simulated and real requests must never mix, so use the settings of a real installation.`,
-    );
-  }
 }

@@ -1,7 +1,7 @@
 /** What only real processes can show about `backup`, `restore` and the key: kills, a running bot, and root's rights. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -78,7 +78,7 @@ describe('a restore', () => {
     });
   });
 
-  it('ends beside a former standby that now leads, as signing does, and leaves no file', async () => {
+  it('is refused after a standby has taken over, and so is signing', async () => {
     const leader = await startCommand('start', setup.env);
     await leader.waitForOutput(/"ready".*"hasKey":true/);
     const standby = await startCommand('start', setup.env);
@@ -129,6 +129,14 @@ describe("as root, on another user's directory,", () => {
     expect(await stat(saved)).toHaveProperty('uid', 0);
   });
 
+  it('a restore also writes as that user if root owns the volume itself', async () => {
+    await chown(setup.dataDir, 0, OWNER.gid);
+    await chmod(setup.dataDir, 0o770);
+
+    expect(await runProcess(`restore ${setup.file}`)).toHaveProperty('code', 0);
+    expect(await stat(join(setup.dataDir, 'version'))).toMatchObject(OWNER);
+  });
+
   it.each([
     { link: 'version', target: 'private/MO-SECRET' },
     { link: 'sealed', target: 'private' },
@@ -139,7 +147,10 @@ describe("as root, on another user's directory,", () => {
     await symlink(join(setup.root, target), join(setup.dataDir, link));
 
     for (const line of [`backup ${setup.root}/private/new.backup`, `restore ${setup.file}`]) {
-      expect(await runProcess(line)).toMatchObject({ code: 2, output: expect.stringContaining('EACCES') });
+      expect(await runProcess(line)).toMatchObject({
+        code: 2,
+        output: expect.stringMatching(/EACCES.*belongs to Moveout's user/),
+      });
     }
     expect(await readdir(join(setup.root, 'private'))).toEqual(['MO-SECRET']);
     expect(await setup.listSaved()).toEqual([]);

@@ -114,6 +114,11 @@ describe('a secret that is pasted into the command line', () => {
     { mistake: 'a database URL as the --env file', line: '--env mysql://user:hunter@db', reason: NOT_A_FILE },
     { mistake: 'a setting as the --env file', line: '--env OCP_HZ_PASSWORD=hunter', reason: NOT_A_FILE },
     { mistake: 'a Slack token as the --env file', line: '--env xoxb-1-hunter', reason: NOT_A_FILE },
+    {
+      mistake: 'a database URL in place of a backup',
+      line: 'restore mysql://user:#hunter@db/moveout',
+      reason: 'Name a file',
+    },
     { mistake: 'a database URL with one slash', line: 'verify mysql:/hunter', reason: INVALID_URL },
     {
       mistake: 'a database URL without a scheme',

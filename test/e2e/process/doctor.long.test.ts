@@ -11,6 +11,7 @@ import { type SlackSimulator, startSlackSimulator } from '../../../src/simulator
 import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
 import { runDoctor, runDoctorInProcess } from '../../support/app/run-doctor.ts';
 import { serveExampleOcps } from '../../support/app/test-app.ts';
+import { buildRequestedEvent } from '../../support/domain/requests.ts';
 import { spawnBot } from '../../support/process/bot-process.ts';
 import { CHANNEL } from '../../support/slack/ids.ts';
 import { snapshotDirectory } from '../../support/system/directory-snapshot.ts';
@@ -76,6 +77,7 @@ describe('doctor with a working setup', () => {
       'Users in MOVEOUT_APPROVERS',
       'Users in MOVEOUT_REQUESTERS',
       `Storage (${env.MOVEOUT_DATA_DIR})`,
+      'Key',
       'OCP hz',
       'OCP sh',
       'OCP addresses',
@@ -187,13 +189,19 @@ describe('doctor with a faulty setup', () => {
     const directory = env.MOVEOUT_DATA_DIR;
     await mkdir(join(directory, 'active'), { recursive: true });
     await writeFile(join(directory, 'version'), String(FORMAT_VERSION));
-    await writeFile(join(directory, 'active', 'MO-DAMAGE.json'), 'torn');
+    const record = {
+      format: FORMAT_VERSION,
+      id: 'MO-FORGED',
+      events: [buildRequestedEvent()],
+      cursor: { postedSeq: 0 },
+    };
+    await writeFile(join(directory, 'active', 'MO-FORGED.json'), JSON.stringify(record));
     const before = await snapshotDirectory(directory);
 
     const report = await runDoctorInProcess({ ...env, MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' });
 
     expect(report).toMatchObject({ code: 1, failed: [`Storage (${directory})`] });
-    expect(report.output).toMatch(/MO-DAMAGE.json.*not signed/);
+    expect(report.output).toMatch(/MO-FORGED.json.*not signed/);
     expect(await snapshotDirectory(directory)).toEqual(before);
   });
 

@@ -166,7 +166,7 @@ it('pauses a request that was canceled after a backup that is only seconds old',
   expect(hz.state().tasks).toEqual([]);
 });
 
-it('also pauses it if the backup predates the key, and is signed only after a start', async () => {
+it('pauses a request that was restored with --force, and is signed only after a start', async () => {
   const { hz, file, card, run, start, waitForButton } = await backUpAndCancel();
   expect(await run(['restore', '--force', file], KEY)).toBe(1);
 

@@ -3,7 +3,7 @@ import { StorageError } from '../../../src/ports/errors.ts';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
 import { withSignatures } from '../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
-import { hasSignedData } from '../../../src/storage/missing-key.ts';
+import { isKeyMissing } from '../../../src/storage/missing-key.ts';
 import { createMemoryBackend } from '../../support/storage/memory-backend.ts';
 
 interface SignedDataCase {
@@ -29,17 +29,20 @@ describe('whether stored data counts as signed', () => {
       await disk.write('active/MO-AAAAAA.json', '{\n}\n');
       await writers[request].write('active/MO-BBBBBB.json', '{}');
       if (heartbeat === 'damaged') await disk.write('alive.json', '');
-      else if (heartbeat !== 'missing')
+      else if (heartbeat !== 'missing') {
         await createHeartbeatStore(writers[heartbeat]).write('2026-11-02T10:00:00.000Z');
+      }
 
-      expect(await hasSignedData(disk)).toBe(isSigned);
+      expect(await isKeyMissing(disk, undefined)).toBe(isSigned);
     },
   );
 
   it('does not depend on an unreadable file, but is unknown during an outage', async () => {
     const failReads = (error: Error) => ({ ...createMemoryBackend(), read: () => Promise.reject(error) });
 
-    expect(await hasSignedData(failReads(new StorageError('Denied.')))).toBe(false);
-    await expect(hasSignedData(failReads(new StorageUnavailableError('Down.')))).rejects.toThrow('Down.');
+    expect(await isKeyMissing(failReads(new StorageError('Denied.')), undefined)).toBe(false);
+    await expect(isKeyMissing(failReads(new StorageUnavailableError('Down.')), undefined)).rejects.toThrow(
+      'Down.',
+    );
   });
 });

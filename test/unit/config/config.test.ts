@@ -241,7 +241,7 @@ describe('the key', () => {
     });
   });
 
-  it('is rejected, and not shown, if that setting is too short', () => {
+  it('is rejected, and not shown, if MOVEOUT_KEY is too short', () => {
     expect(listBlamedSettings({ MOVEOUT_KEY: 'hidden'.padEnd(31, 'k') })).toEqual(['MOVEOUT_KEY']);
   });
 
