@@ -65,8 +65,7 @@ describe('the documented restore', () => {
 
   it('restores an old backup directory that was converted as the changelog says', () => {
     installData(BACKUP_DATA, server.locate('home/moveout-backup'));
-    server.paste(readBlock('CHANGELOG.md', 'old.backup'));
-    renameSync(server.locate('home/old.backup'), server.locate('home/moveout.backup'));
+    server.paste(readBlock('CHANGELOG.md', 'backup moveout.backup'));
 
     expect(restore()).toEqual(RESTARTED);
     expectRequestsOf(BACKUP_DATA);
@@ -87,8 +86,19 @@ describe('the documented restore', () => {
 });
 
 describe('the documented installation', () => {
-  it('begins with a check that sudo finds Node.js', () => {
-    expect(readBlock('installation.md', 'sudo install')).toMatch(/^\s*sudo node --version &&/);
+  it.each([
+    { situation: 'finds', sudo: 'exec env "$@"', isInstalled: true },
+    { situation: 'does not find', sudo: '[ "$1" != node ] && exec env "$@"', isInstalled: false },
+  ])('installs the settings ($isInstalled) if sudo $situation Node.js', ({ sudo, isInstalled }) => {
+    renameSync(server.locate('etc/moveout.env'), server.locate('home/.env'));
+    renameSync(server.locate('opt/moveout/dist'), server.locate('home/dist'));
+    writeFileSync(server.locate('home/moveout.service'), '');
+    server.installCommand('sudo', sudo);
+
+    // The rest of the block leaves the scratch folder.
+    server.paste(readBlock('installation.md', 'sudo install').replace(/ &&\s+printf.*/s, ''));
+
+    expect(existsSync(server.locate('etc/moveout.env'))).toBe(isInstalled);
   });
 });
 

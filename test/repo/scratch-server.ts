@@ -54,5 +54,5 @@ export async function createScratchServer() {
   installCommand('sudo', 'exec env "$@"');
   installCommand('systemctl', 'echo "$@" >> "$ROOT/systemctl.log"');
 
-  return { locate, paste };
+  return { locate, installCommand, paste };
 }
