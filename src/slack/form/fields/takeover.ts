@@ -8,7 +8,6 @@ import type { NamedResource, TakeoverPrompts } from '../../../domain/request/tak
 import { getTextValue, type ViewState } from '../../modals/view-state.ts';
 import { buildOption, buildSelect, buildTextInput } from '../../text/blocks.ts';
 import { formatCount } from '../../text/lists.ts';
-import { SLACK_LIMITS } from '../../text/mrkdwn.ts';
 import { type FormField, getFormTakeoverPrompts } from '../model.ts';
 import { getPasswordBlockId, parsePasswords, renderPasswordInputs } from './passwords.ts';
 
@@ -73,7 +72,7 @@ function renderCredentialInput(prompts: TakeoverPrompts): KnownBlock {
 }
 
 function toResourceOptions(resources: readonly NamedResource[]): PlainTextOption[] {
-  return resources.slice(0, SLACK_LIMITS.selectOptions).map(({ id, name }) => buildOption(name, String(id)));
+  return resources.map(({ id, name }) => buildOption(name, String(id)));
 }
 
 /** Parses the SSH credential and host type. Each is `undefined` unless it is valid for this OCP. */
