@@ -113,6 +113,23 @@ describe('the takeover after a plain move-out', () => {
   );
 });
 
+describe('the status of an OCP that was not the target', () => {
+  it('lists the follow-ups of a plain move-out once it has taken the cluster over, even during an outage', () =>
+    runTrial({}, async (trial) => {
+      await trial.request({ hasNoTarget: true });
+      await waitAndExpect(trial, ['moved-out']);
+      const { id } = trial.getStatus();
+      expect(await trial.slack.ask('status sh')).not.toContain(id);
+
+      await trial.useConsole('sh', 'takeover');
+      await trial.checkFollowUps();
+      expect(await trial.slack.ask('status sh')).toContain(id);
+
+      await trial.cause(breakOcp('sh', 'refused'));
+      expect(await trial.slack.ask('status sh')).toContain(id);
+    }));
+});
+
 describe('the pause after the first plain move-out of a batch', () => {
   it('asks for its takeover only until a user confirms that', () =>
     runTrial({ requests: [{ migrations: ['payments', 'billing'] }], hasSingleOcp: true }, async (trial) => {
