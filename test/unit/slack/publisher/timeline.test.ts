@@ -1,9 +1,10 @@
 /** The reply about a takeover. Its rule is in `seen-takeovers.test.ts`, and its wording in the gallery. */
 
 import { describe, expect, it } from 'vitest';
+import type { PreviousStrategy } from '../../../../src/domain/backup/previous-strategy.ts';
 import { PROXY } from '../../../support/domain/proxies.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
 import { MemoryThread } from '../../../support/views/memory-thread.ts';
 
 const approveMoveOuts = () => buildRequest({ ...THREE_MIGRATIONS, target: undefined }).approve();
@@ -39,6 +40,35 @@ describe('the reply about a takeover', () => {
 
     const [text] = await thread.sync(builder);
     expect(text?.match(/OCP \w+|`.*?`/g)).toEqual(['OCP sh', labels[0], 'OCP hz', labels[1]]);
+  });
+
+  it.each<{ title: string; strategies: PreviousStrategy[]; ocps: string[]; hasWarning: boolean }>([
+    { title: 'omits backups if its cluster had no strategy', strategies: [], ocps: [], hasWarning: false },
+    {
+      title: 'warns about backups if that is unknown',
+      strategies: [{ scope: 'crm' }],
+      ocps: [],
+      hasWarning: true,
+    },
+    {
+      title: 'warns about backups if one of its clusters had a strategy',
+      strategies: [],
+      ocps: ['sh'],
+      hasWarning: true,
+    },
+  ])('$title', async ({ strategies, ocps, hasWarning }) => {
+    // `strategies` are those of `crm`, which sh takes over. `ocps` manage `payments`, which had a strategy.
+    const crm = buildClusterSpec({ name: 'crm', obClusterId: 7, backups: { strategies, recreated: [] } });
+    const builder = buildRequest({ migrations: [[crm], [buildClusterSpec()]], target: undefined })
+      .approve()
+      .migrateRest();
+    const thread = await openThread(builder);
+
+    const [text] = await thread.sync(
+      builder.check({ ocps: ['sh'] }, ['crm:7']).check({ ocps }, ['payments:1001']),
+    );
+
+    expect(text?.includes('backups')).toBe(hasWarning);
   });
 
   it("does not wait for the request's end, and does not replace the reply to the next decision", async () => {
