@@ -67,6 +67,7 @@ const SHOWN = [
   'follow-up-first-backup (single)',
   'backups-with-many-reasons (single)',
   'stalled-with-follow-ups (single)',
+  'taken-back-before-the-end (batch)',
 ];
 
 /** Renders an example's whole thread: in the snapshot as one text, and for Slack's limits reply by reply. */

@@ -93,13 +93,9 @@ describe('the takeover after a plain move-out', () => {
   );
 
   it.each([
-    { title: 'confirmed once another OCP lists the cluster', ocp: 'sh', state: 'confirmed' },
-    {
-      title: 'neither needed nor confirmed once the cluster is back in the source',
-      ocp: 'hz',
-      state: undefined,
-    },
-  ] as const)('is $title', ({ ocp, state }) =>
+    { ocp: 'sh', state: 'confirmed', result: /taken over by OCP sh/i },
+    { ocp: 'hz', state: 'taken-back', result: /taken back by OCP hz/i },
+  ] as const)('is $state in every view once OCP $ocp lists the cluster', ({ ocp, state, result }) =>
     runTrial({}, async (trial) => {
       await trial.request({ hasNoTarget: true });
       await waitAndExpect(trial, ['moved-out']);
@@ -109,6 +105,11 @@ describe('the takeover after a plain move-out', () => {
       await trial.waitMinutes(2);
       await expectNoneToAskForTakeover(trial);
       expect(listTakeoverStates(trial)).toEqual(new Set([state]));
+
+      expect(trial.readCard()).toMatch(result);
+      for (const command of ['history', 'status payments', `history ${trial.getStatus().id}`]) {
+        expect.soft(await trial.slack.ask(command), command).toMatch(result);
+      }
     }),
   );
 });

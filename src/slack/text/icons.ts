@@ -1,4 +1,9 @@
-import type { RequestPhase, RequestStatus, Severity } from '../../domain/status/status.ts';
+import {
+  isTakenBack,
+  type RequestPhase,
+  type RequestStatus,
+  type Severity,
+} from '../../domain/status/status.ts';
 
 /** One icon per severity, the same on the card, in the thread and in lists. */
 export const SEVERITY_ICONS = { critical: '🚨', error: '❌', warning: '⚠️' } as const satisfies Record<
@@ -24,12 +29,12 @@ export const PHASE_ICONS = {
 /** Marks the planned wait for an OBProxy's move-out. */
 export const PROXY_WAIT_ICON = '👉';
 
+/** Replaces the check mark of a plain move-out whose cluster the source has taken back. */
+export const TAKEN_BACK_ICON = PHASE_ICONS['rolled-back'];
+
 /** Returns the icon for a request's severity, or else for its phase. */
-export function getStatusIcon({
-  severity,
-  phase,
-  proxyWait,
-}: Pick<RequestStatus, 'severity' | 'phase' | 'proxyWait'>): string {
+export function getStatusIcon({ severity, phase, proxyWait, clusters }: RequestStatus): string {
   if (severity !== 'none') return SEVERITY_ICONS[severity];
+  if (phase === 'completed' && clusters.some(isTakenBack)) return TAKEN_BACK_ICON;
   return proxyWait === undefined ? PHASE_ICONS[phase] : PROXY_WAIT_ICON;
 }

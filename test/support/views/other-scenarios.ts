@@ -542,4 +542,36 @@ export const OTHER_SCENARIOS = {
     spec: NO_TARGET_SPEC,
     steps: (builder) => migrateAll(builder).waitMinutes(30).closeFollowUps(),
   },
+
+  // Takeovers that a check has seen after a plain move-out.
+  'taken-over': { spec: NO_TARGET_SPEC, steps: (builder) => migrateAll(builder).recheck({ ocps: ['sh'] }) },
+  'taken-back': {
+    spec: NO_TARGET_SPEC,
+    steps(builder) {
+      const firstKeys = builder.clusterKeys.slice(0, 1);
+      return migrateAll(builder)
+        .recheck({ ocps: ['sh'] })
+        .check({ ocps: ['hz'] }, firstKeys)
+        .closeFollowUps();
+    },
+  },
+  'taken-back-before-the-end': {
+    needsQueue: true,
+    spec: NO_TARGET_SPEC,
+    steps: (builder) =>
+      builder
+        .approve()
+        .migrate()
+        .check({ ocps: ['hz'] })
+        .nextMigration()
+        .migrateRest(),
+  },
+  'taken-back-with-obproxy': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    spec: NO_TARGET_SPEC,
+    steps: (builder) =>
+      completeProxyMoveOut(builder)
+        .migrateRest()
+        .recheck({ ocps: ['hz'] }),
+  },
 } as const satisfies Record<string, ExampleScenario | ExampleSteps>;

@@ -123,7 +123,7 @@ describe('the takeover that a request without a target leaves to its users', () 
   const handOff = () => approve().moveOut().end('handed-off');
   const confirm = () => approve().migrate().closeFollowUps({ kind: 'unmanaged' });
 
-  it.each<{ title: string; history: RequestBuilder; takeoverState: ClusterStatus['takeoverState'] }>([
+  it.each<{ title: string; history: RequestBuilder } & Pick<ClusterStatus, 'takeoverState' | 'takeoverOcp'>>([
     { title: 'is needed after the move-out', history: approve().migrate(), takeoverState: 'needed' },
     {
       title: 'is needed after a hand-off once no OCP lists the cluster',
@@ -137,17 +137,44 @@ describe('the takeover that a request without a target leaves to its users', () 
         .migrate()
         .check({ ocps: ['bj'] }),
       takeoverState: 'confirmed',
+      takeoverOcp: 'bj',
     },
     {
-      title: 'has no state if the cluster is back in the source',
+      title: 'names no OCP if two others list the cluster',
       history: approve()
         .migrate()
-        .check({ ocps: ['hz'] }),
-      takeoverState: undefined,
+        .check({ ocps: ['bj', 'sh'] }),
+      takeoverState: 'confirmed',
     },
     {
-      title: 'has no state if the cluster is back in the source after a confirmation',
+      title: 'is needed again if that OCP loses the cluster',
+      history: approve()
+        .migrate()
+        .check({ ocps: ['bj'] })
+        .check({ ocps: [] }),
+      takeoverState: 'needed',
+    },
+    {
+      title: 'counts as taken back if the cluster is in the source again, even after the last follow-up',
+      history: approve()
+        .migrate()
+        .check({ ocps: ['hz'] })
+        .closeFollowUps(),
+      takeoverState: 'taken-back',
+      takeoverOcp: 'hz',
+    },
+    {
+      title: 'counts as taken back if the cluster is in the source again after a confirmation',
       history: confirm().check({ ocps: ['hz'] }),
+      takeoverState: 'taken-back',
+      takeoverOcp: 'hz',
+    },
+    {
+      title: 'has no state after a hand-off if the cluster has never left the source',
+      history: approve()
+        .start()
+        .end('handed-off')
+        .check({ ocps: ['hz'], hasLeft: false }),
       takeoverState: undefined,
     },
     {
@@ -174,8 +201,8 @@ describe('the takeover that a request without a target leaves to its users', () 
       history: buildRequest().approve().moveOut().end('handed-off').check({ ocps: [] }),
       takeoverState: undefined,
     },
-  ])('$title', ({ history, takeoverState }) => {
-    expect(history.status.clusters).toMatchObject([{ takeoverState }]);
+  ])('$title', ({ history, takeoverState, takeoverOcp }) => {
+    expect(history.status.clusters).toMatchObject([{ takeoverState, takeoverOcp }]);
   });
 
   it('is still needed for a standby if only its primary was taken over', () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { chooseProxyTask, listAwaitedClusters } from '../../../../src/domain/status/proxy-status.ts';
 import { PROXY } from '../../../support/domain/proxies.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
+import { LOYALTY, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 const SHARED = { ...PROXY, serves: [PAYMENTS, LOYALTY] };
 const IN_SECOND_REQUEST = { ...SHARED, departedClusters: [LOYALTY] };
@@ -24,6 +24,23 @@ describe("an OBProxy's task", () => {
       expect(chooseProxyTask(proxy, status)).toBe(task);
     },
   );
+
+  it.each([
+    {
+      title: 'is a check if the source took all of its clusters back',
+      keys: [PAYMENTS, LOYALTY],
+      task: 'check',
+    },
+    { title: 'is a takeover if the source took only one of them back', keys: [PAYMENTS], task: 'take-over' },
+  ])('$title', ({ keys, task }) => {
+    const proxy = { ...SHARED, requestedClusters: [PAYMENTS, LOYALTY] };
+    const { status } = buildRequest({ ...THREE_MIGRATIONS, proxies: [proxy], target: undefined })
+      .approve()
+      .migrateRest()
+      .check({ ocps: ['hz'] }, keys);
+
+    expect(chooseProxyTask(proxy, status)).toBe(task);
+  });
 
   it.each([
     { request: 'first', proxy: SHARED, target: 'sh', awaited: [LOYALTY] },
