@@ -59,6 +59,8 @@ it.each<{ title: string; moveLogisticsOut: (trial: Trial) => Promise<unknown> }>
       const [earlierSteps, takeoverStep] = procedure?.blocks.split('*Take it over*') ?? [];
       expect(earlierSteps).not.toContain(LOGISTICS);
       expect(takeoverStep).toContain(`must wait for \`${LOGISTICS}\``);
+      expect(takeoverStep).toContain('runbook');
+      expect(takeoverStep).not.toMatch(/skip/i);
       expect(trial.readCard()).toContain('Step 5');
 
       await moveLogisticsOut(trial);
@@ -76,7 +78,7 @@ it('points to step 5 after a cancellation, and keeps the host if that cluster is
   runTrial(SINGLE_OCP, async (trial) => {
     await pauseAfterCoupons(trial);
     await trial.decide('cancel');
-    expect(trial.readCard()).toContain('Step 5 says whether you may go on without logistics.');
+    expect(trial.readCard()).toContain('Step 5 says what to do if logistics will stay in OCP hz.');
 
     await takeOverProxy(trial, 'sh');
     await confirmProxy(trial);
