@@ -2,12 +2,13 @@
 
 import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
-import { Agent, DecoratorHandler, type Dispatcher, interceptors, ProxyAgent, request } from 'undici';
+import { Agent, DecoratorHandler, type Dispatcher, ProxyAgent, request } from 'undici';
 import { formatError } from '../../lib/errors.ts';
 import { OcpError, RequestNotBuiltError } from '../../ports/ocp-client.ts';
 import { RequestNotSentError } from '../errors.ts';
 import { buildRequestHeaders, toCanonicalQuery } from './auth.ts';
 import type { OcpConnection, OcpHttpRequest } from './connection.ts';
+import { retryRead } from './read-retry.ts';
 
 /** An HTTP response whose body has been read but not parsed. */
 export interface RawResponse {
@@ -15,6 +16,8 @@ export interface RawResponse {
   readonly body: Buffer;
   /** Where a redirect leads. Any part after its origin may hold a secret. */
   readonly redirectUrl?: URL | undefined;
+  /** The `Retry-After` header. */
+  readonly retryAfter?: string | undefined;
 }
 
 /** Carries requests to an OCP. The simulator provides an in-process implementation. */
@@ -43,11 +46,6 @@ export function createTransport(
   const readDispatcher = createDispatcher(connection, 'keep-alive', maxResponseBytes);
   const writeDispatcher = createDispatcher(connection, 'single-use', maxResponseBytes);
 
-  const retryOptions = { maxRetries: 2, minTimeout: readRetryDelayMs, throwOnError: false };
-  const retryingReadDispatcher = readDispatcher.compose(
-    interceptors.retry({ ...retryOptions, statusCodes: [502, 503, 504] }),
-  );
-
   return {
     async send(ocpRequest: OcpHttpRequest, timeoutMs: number): Promise<RawResponse> {
       const { method } = ocpRequest;
@@ -59,20 +57,19 @@ export function createTransport(
 
       // A failed request is safe to repeat only if it was never written to a connection, so that moment is noted.
       let isConnected = false;
-      const pool = method === 'GET' ? retryingReadDispatcher : writeDispatcher;
+      const pool = method === 'GET' ? readDispatcher : writeDispatcher;
       const dispatcher = withRequestStartHook(pool, () => {
         isConnected = true;
       });
 
+      const sendOnce = async () =>
+        readResponse(await request(url, { dispatcher, method, headers, body, signal }), url);
+
       try {
-        const pendingResponse = request(url, { dispatcher, method, headers, body, signal });
+        const pendingResponse =
+          method === 'GET' ? retryRead(sendOnce, { firstDelayMs: readRetryDelayMs, signal }) : sendOnce();
         // undici ignores the signal until it is connected, which a proxy can delay, so pTimeout also watches it.
-        const response = await pTimeout(pendingResponse, { milliseconds: Number.POSITIVE_INFINITY, signal });
-        return {
-          status: response.statusCode,
-          body: Buffer.from(await response.body.arrayBuffer()),
-          redirectUrl: findRedirectUrl(response, url),
-        };
+        return await pTimeout(pendingResponse, { milliseconds: Number.POSITIVE_INFINITY, signal });
       } catch (cause) {
         throw isConnected ? cause : new RequestNotSentError('The request was not sent to OCP.', { cause });
       }
@@ -81,6 +78,15 @@ export function createTransport(
     async close() {
       await Promise.all([readDispatcher.destroy(), writeDispatcher.destroy()]);
     },
+  };
+}
+
+async function readResponse(response: Dispatcher.ResponseData, requestUrl: URL): Promise<RawResponse> {
+  return {
+    status: response.statusCode,
+    body: Buffer.from(await response.body.arrayBuffer()),
+    redirectUrl: findRedirectUrl(response, requestUrl),
+    retryAfter: response.headers['retry-after']?.toString(),
   };
 }
 

@@ -12,6 +12,7 @@ import { signRequest } from '../../../../src/ocp/http/auth.ts';
 import {
   captureOcpError,
   dropConnection,
+  replyInTurn,
   replyWithData,
   replyWithError,
   replyWithPage,
@@ -40,9 +41,15 @@ async function startProxy(mode: ProxyMode, options?: tls.TlsOptions) {
 }
 
 describe('a passing fault', () => {
+  const replyAndClose: StubHandler = (response) =>
+    response.writeHead(502, { connection: 'close', 'content-length': 0 }).end();
+  const dropMidBody: StubHandler = (response) => response.write('{', () => response.destroy());
+
   it.each([
     { fault: 'a dropped connection', reply: dropConnection },
     { fault: 'HTTP 502', reply: replyWithText(502) },
+    { fault: 'an empty HTTP 502 that closes its connection', reply: replyAndClose },
+    { fault: 'a body that is cut off', reply: dropMidBody },
     { fault: 'HTTP 503', reply: replyWithText(503) },
     { fault: 'HTTP 504', reply: replyWithText(504) },
   ])('such as $fault gets a read three attempts, but a write only one', async ({ reply }) => {
@@ -61,6 +68,22 @@ describe('a passing fault', () => {
 
     await expect(ocp.fetchTask(7)).rejects.toThrow('Upgrading.');
   });
+
+  it('goes unnoticed if a later attempt of a read succeeds', async () => {
+    const { ocp } = await stubOcp(replyInTurn(replyAndClose, dropMidBody, []));
+
+    expect(await ocp.listClusters()).toEqual([]);
+  });
+
+  it.each(['3600', 'Fri, 01 Jan 2100 00:00:00 GMT'])(
+    'with "Retry-After: %s" makes a read wait, but only until its timeout',
+    async (retryAfter) => {
+      const reply: StubHandler = (response) => response.writeHead(503, { 'retry-after': retryAfter }).end();
+      const { ocp } = await stubOcp(replyInTurn(reply, []), {}, { readTimeoutMs: 200 });
+
+      await expect(ocp.listClusters()).rejects.toThrow('did not respond in time');
+    },
+  );
 });
 
 describe('a write', () => {
