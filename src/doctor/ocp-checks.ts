@@ -226,6 +226,9 @@ async function checkTakeoverPermission(client: OcpClient): Promise<CheckOutcome>
     if (error.outcome === 'rejected' && detail !== undefined && kind !== 'not-found') {
       return { kind: 'passed' };
     }
+
+    // Only a rejection by OCP can be about the role. A gateway, for example, may allow nothing but reads.
+    if (error.outcome !== 'rejected') return { kind: 'skipped', message: error.message };
   }
   return {
     kind: 'skipped',

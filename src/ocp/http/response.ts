@@ -7,7 +7,7 @@ import * as z from 'zod';
 import type { Failure } from '../../domain/failure/failure.ts';
 import { OcpError, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import { classifyError } from '../error-classifier.ts';
-import { describeRejection } from '../errors.ts';
+import { describeRejection, explainGatewayStatus } from '../errors.ts';
 import { createOcpTextMasker } from '../redaction.ts';
 import { encodeBasicAuth } from './auth.ts';
 import type { OcpHttpRequest } from './connection.ts';
@@ -98,7 +98,8 @@ function createNonApiResponseError(
   const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
   // A gateway's error page says nothing about the path.
   const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
-  const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocpName, 'URL')}${pathAdvice}.`;
+  const advice = explainGatewayStatus(status) ?? `Check ${getOcpSettingName(ocpName, 'URL')}${pathAdvice}.`;
+  const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). ${advice}`;
   return new OcpError({ message, ocp: ocpName }, { outcome: 'unknown' });
 }
 

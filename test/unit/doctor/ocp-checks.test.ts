@@ -311,6 +311,14 @@ describe('the check of the permission to take over', () => {
     expect(await runDoctorCheck(CHECK_NAME, { ocps })).toMatchObject({ kind });
   });
 
+  it('does not blame the role if the call got no response from OCP, as when a gateway allows only reads', async () => {
+    const message = 'A gateway or firewall may have refused the call.';
+    const precheckTakeover = () => Promise.reject(new OcpError({ message }, { outcome: 'unknown' }));
+    const ocps = [createHealthyOcp('sh'), createHealthyOcp('hz', { precheckTakeover })];
+
+    expect(await runDoctorCheck(CHECK_NAME, { ocps })).toMatchObject({ kind: 'skipped', message });
+  });
+
   it('does not exist for the only OCP, which cannot be a target', async () => {
     expect(await runDoctorCheck(CHECK_NAME, { ocps: [createHealthyOcp('hz')] })).toBeUndefined();
   });

@@ -112,6 +112,18 @@ describe('an export that returns no encrypted file', () => {
       expect(JSON.stringify([error, String(error.cause), loggedCalls])).not.toContain(KEY);
     },
   );
+
+  it.each([
+    { sender: 'a gateway', reply: replyWithText(403), suspect: 'gateway or firewall' },
+    { sender: 'OCP', reply: replyWithError(403, 0, 'No.'), suspect: 'permissions' },
+  ])('points to the $suspect after HTTP 403 from $sender', async ({ reply, suspect }) => {
+    const { ocp } = await stubOcp(reply, { credentialExport });
+
+    await expect(ocp.exportCredentials(SHOP, KEY)).rejects.toMatchObject({
+      outcome: 'rejected',
+      message: expect.stringContaining(suspect),
+    });
+  });
 });
 
 describe('an OCP without a configured endpoint', () => {

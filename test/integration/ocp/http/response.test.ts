@@ -187,14 +187,33 @@ describe('a web page instead of API data', () => {
   });
 });
 
+describe("a gateway's own response", () => {
+  it.each([
+    { status: 401, advice: 'A gateway or firewall may have refused the call.' },
+    { status: 403, advice: 'A gateway or firewall may have refused the call.' },
+    { status: 407, advice: 'A gateway or firewall may have refused the call.' },
+    { status: 429, advice: 'A gateway or firewall may have refused the call.' },
+    { status: 502, advice: 'A gateway may be unable to reach OCP.' },
+    { status: 503, advice: 'A gateway may be unable to reach OCP.' },
+    { status: 504, advice: 'A gateway may be unable to reach OCP.' },
+    { status: 404, advice: 'Check OCP_HZ_URL, which must not include the path of a console page.' },
+  ])('with HTTP $status gets the advice $advice in the error and the log', async ({ status, advice }) => {
+    const { ocp, loggedCalls } = await stubOcp(replyWithWebPage(status));
+
+    const message = `OCP hz returned a web page instead of API data (HTTP ${status}). ${advice}`;
+    await expect(ocp.listClusters()).rejects.toMatchObject({ message, outcome: 'unknown' });
+    expect(loggedCalls).toMatchObject([{ error: message }]);
+  });
+});
+
 describe('the version, which is the only response without an envelope', () => {
   it.each([
-    { response: 'a web page', reply: replyWithWebPage(200) },
-    { response: "a gateway's JSON error", reply: replyWithJson(403, {}) },
-  ])('is not read from $response, and the error names the URL setting', async ({ reply }) => {
+    { response: 'a web page', reply: replyWithWebPage(200), suspect: 'OCP_HZ_URL' },
+    { response: "a gateway's JSON error", reply: replyWithJson(403, {}), suspect: 'gateway' },
+  ])('is not read from $response, and the error names $suspect', async ({ reply, suspect }) => {
     const { ocp } = await stubOcp(reply);
 
-    await expect(ocp.fetchVersion()).rejects.toThrow('OCP_HZ_URL');
+    await expect(ocp.fetchVersion()).rejects.toThrow(suspect);
   });
 });
 
