@@ -74,7 +74,7 @@ export async function showFilledFields(reader: UserDriver, form: ModalDriver): P
 
 /**
  * Returns a function that shows the progress in a card's thread until `hasEnded` holds. The bot keeps editing one
- * reply, and each finished step is shown once.
+ * reply, and each line is shown once.
  */
 export function createProgressFollower(reader: UserDriver, card: MessageSnapshot) {
   const shownSteps = new Set<string>();
@@ -83,8 +83,11 @@ export function createProgressFollower(reader: UserDriver, card: MessageSnapshot
     const reply = await fetchLatestReply(reader, card, 'progress');
     if (reply === undefined) return;
 
-    // The reply's first line names the cluster, and the others are the steps.
-    const lines = removeMarkup(getMessageText(reply)).split('\n').slice(1);
+    // The steps are quoted, and the other lines name the clusters.
+    const lines = getMessageText(reply)
+      .split('\n')
+      .filter((line) => line.startsWith('> '))
+      .map(removeMarkup);
 
     for (const step of lines.filter((line) => line.startsWith(FINISHED_STEP_MARK))) {
       if (!shownSteps.has(step)) await quote(step, 'green');
@@ -92,7 +95,12 @@ export function createProgressFollower(reader: UserDriver, card: MessageSnapshot
     }
 
     const runningStep = lines.findLast((line) => line.startsWith(PHASE_ICONS.running));
-    if (runningStep !== undefined) await quoteLive(runningStep);
+    if (runningStep === undefined) return;
+
+    // A step loses its subtask after a restart and when its task ends, which leaves the beginning of an earlier line.
+    if ([...shownSteps].some((step) => step.startsWith(runningStep))) return;
+    shownSteps.add(runningStep);
+    await quoteLive(runningStep);
   }
 
   return async (hasEnded: () => Promise<boolean>): Promise<void> => {

@@ -16,7 +16,7 @@ const KEY_PAUSE_MS = 30;
 const TEXT_WIDTH = Math.max(20, Math.min(stdout.columns || 80, 80) - 8);
 const BAR = paint('  │ ', 'dim');
 
-let liveLine: string | undefined;
+let hasLiveLine = false;
 
 /** Starts a scene with the narrator's words, once the reader has had time for the previous one. */
 export async function narrate(text: string, style: TextStyle = 'bold'): Promise<void> {
@@ -46,21 +46,19 @@ export async function quoteTyping(text: string): Promise<void> {
   writeText('\n');
 }
 
-/** Prints a step in progress, unless it is unchanged. In a terminal, the next output replaces it. */
+/** Prints a step in progress. In a terminal, the next output replaces it. */
 export async function quoteLive(line: string): Promise<void> {
-  if (line === liveLine) return;
-
   // Only one row can be erased, so a longer line is cut.
   const [firstRow, secondRow] = wrapLine(line);
   if (IS_ANIMATED) writeText(`${BAR}${firstRow}${secondRow === undefined ? '' : ' …'}`);
   else await quote(line);
-  liveLine = line;
+  hasLiveLine = true;
 }
 
 /** Leaves the step in progress on the screen. */
 export function keepLiveLine(): void {
-  if (IS_ANIMATED && liveLine !== undefined) stdout.write('\n');
-  liveLine = undefined;
+  if (IS_ANIMATED && hasLiveLine) stdout.write('\n');
+  hasLiveLine = false;
 }
 
 /** Prints the help or an error, and exits. Once the stage is open, its `exit` does this and cleans up. */
@@ -70,8 +68,8 @@ export function exitWithText(code: number, text: string): Promise<never> {
 }
 
 function writeText(text: string): void {
-  const eraseLine = IS_ANIMATED && liveLine !== undefined ? '\r\x1b[K' : '';
-  liveLine = undefined;
+  const eraseLine = IS_ANIMATED && hasLiveLine ? '\r\x1b[K' : '';
+  hasLiveLine = false;
   stdout.write(`${eraseLine}${text}`);
 }
 
