@@ -7,7 +7,7 @@
 
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { clickCardAction, waitForFinishedCard } from '../support/slack/card-driver.ts';
 
@@ -68,5 +68,22 @@ describe('/moveout', () => {
 
     expect(await runSubcommand('history')).toMatch(/loyalty:1007/);
     expect(await runSubcommand('doctor')).toContain(`${app.dataDir}/archive/MO-DAMAGE.json`);
+  });
+});
+
+describe('a response that cannot be sent', () => {
+  it("is logged with the response URL's host, but without its secret path", async () => {
+    const send = fetch;
+    const blockedFetch = vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, init) => {
+      if (String(url).includes('/response/')) throw new TypeError('fetch failed');
+      return send(url, init);
+    });
+    onTestFinished(() => blockedFetch.mockRestore());
+
+    await grace.runCommand('/moveout help');
+
+    await expect.poll(app.log).toContain('could not be sent');
+    expect(app.log()).toContain(`sent to ${new URL(app.slack.url).host}.`);
+    expect(app.log()).not.toContain('/response/');
   });
 });
