@@ -42,14 +42,17 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
   return `OCP ${name} cannot be reached (${code}). Make sure that it is running, and check ${settings}.`;
 }
 
+/** The statuses with which a gateway reports that the server behind it is unavailable. */
+export const UNAVAILABLE_STATUSES = [502, 503, 504];
+
 /**
  * Names the likely cause of a response without OCP's envelope.
  *
- * @returns undefined if the status may as well come from a wrong URL or path, as 404 does.
+ * @returns undefined if the status can also come from a wrong URL or path, as 404 does.
  */
 export function explainGatewayStatus(status: number): string | undefined {
   if ([401, 403, 407, 429].includes(status)) return 'A gateway or firewall may have refused the call.';
-  if ([502, 503, 504].includes(status)) return 'A gateway may be unable to reach OCP.';
+  if (UNAVAILABLE_STATUSES.includes(status)) return 'A gateway may be unable to reach OCP.';
   return undefined;
 }
 

@@ -95,27 +95,29 @@ describe('the takeover after a plain move-out', () => {
   it.each([
     { ocp: 'sh', state: 'confirmed', result: /taken over by OCP sh/i },
     { ocp: 'hz', state: 'taken-back', result: /taken back by OCP hz/i },
-  ] as const)('is $state in every view once OCP $ocp lists the cluster', ({ ocp, state, result }) =>
-    runTrial({}, async (trial) => {
-      await trial.request({ hasNoTarget: true });
-      await waitAndExpect(trial, ['moved-out']);
+  ] as const)(
+    'is $state on the card, in status and in history once OCP $ocp lists the cluster',
+    ({ ocp, state, result }) =>
+      runTrial({}, async (trial) => {
+        await trial.request({ hasNoTarget: true });
+        await waitAndExpect(trial, ['moved-out']);
 
-      await trial.useConsole(ocp, 'takeover');
-      await trial.checkFollowUps();
-      await trial.waitMinutes(2);
-      await expectNoneToAskForTakeover(trial);
-      expect(listTakeoverStates(trial)).toEqual(new Set([state]));
+        await trial.useConsole(ocp, 'takeover');
+        await trial.checkFollowUps();
+        await trial.waitMinutes(2);
+        await expectNoneToAskForTakeover(trial);
+        expect(listTakeoverStates(trial)).toEqual(new Set([state]));
 
-      expect(trial.readCard()).toMatch(result);
-      for (const command of ['history', 'status payments', `history ${trial.getStatus().id}`]) {
-        expect.soft(await trial.slack.ask(command), command).toMatch(result);
-      }
-    }),
+        expect(trial.readCard()).toMatch(result);
+        for (const command of ['history', 'status payments', `history ${trial.getStatus().id}`]) {
+          expect.soft(await trial.slack.ask(command), command).toMatch(result);
+        }
+      }),
   );
 });
 
 describe('the status of an OCP that was not the target', () => {
-  it('lists the follow-ups of a plain move-out once it has taken the cluster over, even during an outage', () =>
+  it('lists the follow-ups of a plain move-out once it has taken the cluster over, even while it is unreachable', () =>
     runTrial({}, async (trial) => {
       await trial.request({ hasNoTarget: true });
       await waitAndExpect(trial, ['moved-out']);

@@ -4,9 +4,7 @@
  * undici's retry interceptor is not used, because it fails an assertion on an empty 502 that closes its connection.
  */
 import { retry } from 'es-toolkit';
-
-/** The statuses with which a gateway reports that the server behind it is unavailable. */
-const UNAVAILABLE_STATUSES = [502, 503, 504];
+import { UNAVAILABLE_STATUSES } from '../errors.ts';
 
 const TRANSIENT_ERROR_CODES = [
   'ECONNREFUSED',
@@ -36,6 +34,7 @@ export function retryRead<T extends { readonly status: number; readonly retryAft
   async function attemptRead(): Promise<T> {
     attempts += 1;
     const response = await read();
+    // The last response is returned whatever its status, so that the caller can report OCP's own error.
     if (attempts > MAX_RETRIES || !UNAVAILABLE_STATUSES.includes(response.status)) return response;
     throw new UnavailableError(response.retryAfter);
   }

@@ -96,7 +96,7 @@ function createNonApiResponseError(
   }
 
   const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
-  // A gateway's error page says nothing about the path.
+  // A 5xx page says nothing about the path.
   const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
   const advice = explainGatewayStatus(status) ?? `Check ${getOcpSettingName(ocpName, 'URL')}${pathAdvice}.`;
   const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). ${advice}`;

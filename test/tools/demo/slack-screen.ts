@@ -97,7 +97,7 @@ export function createProgressFollower(reader: UserDriver, card: MessageSnapshot
     const runningStep = lines.findLast((line) => line.startsWith(PHASE_ICONS.running));
     if (runningStep === undefined) return;
 
-    // A step loses its subtask after a restart and when its task ends, which leaves the beginning of an earlier line.
+    // After a restart or at the end of a task, the same step appears without its subtask, so it is skipped.
     if ([...shownSteps].some((step) => step.startsWith(runningStep))) return;
     shownSteps.add(runningStep);
     await quoteLive(runningStep);

@@ -147,7 +147,7 @@ describe('the takeover that a request without a target leaves to its users', () 
       takeoverState: 'confirmed',
     },
     {
-      title: 'is needed again if that OCP loses the cluster',
+      title: 'is needed again if the new OCP stops listing the cluster',
       history: approve()
         .migrate()
         .check({ ocps: ['bj'] })

@@ -42,30 +42,39 @@ describe('the reply about a takeover', () => {
     expect(text?.match(/OCP \w+|`.*?`/g)).toEqual(['OCP sh', labels[0], 'OCP hz', labels[1]]);
   });
 
-  it.each<{ title: string; strategies: PreviousStrategy[]; ocps: string[]; hasWarning: boolean }>([
-    { title: 'omits backups if its cluster had no strategy', strategies: [], ocps: [], hasWarning: false },
+  it.each<{ title: string; crmStrategies: PreviousStrategy[]; paymentsOcps: string[]; hasWarning: boolean }>([
     {
-      title: 'warns about backups if that is unknown',
-      strategies: [{ scope: 'crm' }],
-      ocps: [],
+      title: 'omits backups if its cluster had no strategy',
+      crmStrategies: [],
+      paymentsOcps: [],
+      hasWarning: false,
+    },
+    {
+      title: 'warns about backups if the source did not report a strategy',
+      crmStrategies: [{ scope: 'crm' }],
+      paymentsOcps: [],
       hasWarning: true,
     },
     {
       title: 'warns about backups if one of its clusters had a strategy',
-      strategies: [],
-      ocps: ['sh'],
+      crmStrategies: [],
+      paymentsOcps: ['sh'],
       hasWarning: true,
     },
-  ])('$title', async ({ strategies, ocps, hasWarning }) => {
-    // `strategies` are those of `crm`, which sh takes over. `ocps` manage `payments`, which had a strategy.
-    const crm = buildClusterSpec({ name: 'crm', obClusterId: 7, backups: { strategies, recreated: [] } });
+  ])('$title', async ({ crmStrategies, paymentsOcps, hasWarning }) => {
+    // sh always takes `crm` over, and `payments` always had a strategy.
+    const crm = buildClusterSpec({
+      name: 'crm',
+      obClusterId: 7,
+      backups: { strategies: crmStrategies, recreated: [] },
+    });
     const builder = buildRequest({ migrations: [[crm], [buildClusterSpec()]], target: undefined })
       .approve()
       .migrateRest();
     const thread = await openThread(builder);
 
     const [text] = await thread.sync(
-      builder.check({ ocps: ['sh'] }, ['crm:7']).check({ ocps }, ['payments:1001']),
+      builder.check({ ocps: ['sh'] }, ['crm:7']).check({ ocps: paymentsOcps }, ['payments:1001']),
     );
 
     expect(text?.includes('backups')).toBe(hasWarning);
