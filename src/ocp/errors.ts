@@ -52,7 +52,8 @@ export const UNAVAILABLE_STATUSES = [502, 503, 504];
  */
 export function explainGatewayStatus(status: number): string | undefined {
   if ([401, 403, 407, 429].includes(status)) return 'A gateway or firewall may have refused the call.';
-  if (UNAVAILABLE_STATUSES.includes(status)) return 'A gateway may be unable to reach OCP.';
+  if (UNAVAILABLE_STATUSES.includes(status))
+    return 'Check that OCP is running, and that its gateway can reach it.';
   return undefined;
 }
 

@@ -103,7 +103,7 @@ function formatPreparations(report: DecommissionReport): string[] {
   const link = formatOcpLink(report.ocp, report);
   return compact([
     hidden.length > 0 &&
-      `Check ${formatNames(hidden)} under Hosts in ${link}. Those hosts run more than OCP lists, so Moveout's OCP user may lack a permission.`,
+      `Check ${formatNames(hidden)} under Hosts in ${link}. Those hosts run something that OCP does not list. Moveout's OCP user may lack a permission.`,
     report.isArbitrationUnknown &&
       `Check under Arbitration Service in ${link}, which Moveout could not read. Move any service there before the clusters that use it.`,
     arbitration.length > 0 &&

@@ -193,9 +193,9 @@ describe("a gateway's own response", () => {
     { status: 403, advice: 'A gateway or firewall may have refused the call.' },
     { status: 407, advice: 'A gateway or firewall may have refused the call.' },
     { status: 429, advice: 'A gateway or firewall may have refused the call.' },
-    { status: 502, advice: 'A gateway may be unable to reach OCP.' },
-    { status: 503, advice: 'A gateway may be unable to reach OCP.' },
-    { status: 504, advice: 'A gateway may be unable to reach OCP.' },
+    { status: 502, advice: 'Check that OCP is running, and that its gateway can reach it.' },
+    { status: 503, advice: 'Check that OCP is running, and that its gateway can reach it.' },
+    { status: 504, advice: 'Check that OCP is running, and that its gateway can reach it.' },
     { status: 404, advice: 'Check OCP_HZ_URL, which must not include the path of a console page.' },
   ])('with HTTP $status gets the advice $advice in the error and the log', async ({ status, advice }) => {
     const { ocp, loggedCalls } = await stubOcp(replyWithWebPage(status));
