@@ -52,8 +52,7 @@ export const UNAVAILABLE_STATUSES = [502, 503, 504];
  */
 export function explainGatewayStatus(status: number): string | undefined {
   if ([401, 403, 407, 429].includes(status)) return 'A gateway or firewall may have refused the call.';
-  if (UNAVAILABLE_STATUSES.includes(status))
-    return 'Check that OCP is running, and that its gateway can reach it.';
+  if (UNAVAILABLE_STATUSES.includes(status)) return 'OCP may be down.';
   return undefined;
 }
 

@@ -98,7 +98,10 @@ function createNonApiResponseError(
   const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
   // A 5xx page says nothing about the path.
   const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
-  const advice = explainGatewayStatus(status) ?? `Check ${getOcpSettingName(ocpName, 'URL')}${pathAdvice}.`;
+  const setting = getOcpSettingName(ocpName, 'URL');
+  const cause = explainGatewayStatus(status);
+  const advice =
+    cause === undefined ? `Check ${setting}${pathAdvice}.` : `${cause} Otherwise, check ${setting}.`;
   const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). ${advice}`;
   return new OcpError({ message, ocp: ocpName }, { outcome: 'unknown' });
 }

@@ -189,13 +189,13 @@ describe('a web page instead of API data', () => {
 
 describe("a gateway's own response", () => {
   it.each([
-    { status: 401, advice: 'A gateway or firewall may have refused the call.' },
-    { status: 403, advice: 'A gateway or firewall may have refused the call.' },
-    { status: 407, advice: 'A gateway or firewall may have refused the call.' },
-    { status: 429, advice: 'A gateway or firewall may have refused the call.' },
-    { status: 502, advice: 'Check that OCP is running, and that its gateway can reach it.' },
-    { status: 503, advice: 'Check that OCP is running, and that its gateway can reach it.' },
-    { status: 504, advice: 'Check that OCP is running, and that its gateway can reach it.' },
+    { status: 401, advice: 'A gateway or firewall may have refused the call. Otherwise, check OCP_HZ_URL.' },
+    { status: 403, advice: 'A gateway or firewall may have refused the call. Otherwise, check OCP_HZ_URL.' },
+    { status: 407, advice: 'A gateway or firewall may have refused the call. Otherwise, check OCP_HZ_URL.' },
+    { status: 429, advice: 'A gateway or firewall may have refused the call. Otherwise, check OCP_HZ_URL.' },
+    { status: 502, advice: 'OCP may be down. Otherwise, check OCP_HZ_URL.' },
+    { status: 503, advice: 'OCP may be down. Otherwise, check OCP_HZ_URL.' },
+    { status: 504, advice: 'OCP may be down. Otherwise, check OCP_HZ_URL.' },
     { status: 404, advice: 'Check OCP_HZ_URL, which must not include the path of a console page.' },
   ])('with HTTP $status gets the advice $advice in the error and the log', async ({ status, advice }) => {
     const { ocp, loggedCalls } = await stubOcp(replyWithWebPage(status));
