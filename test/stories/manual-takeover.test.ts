@@ -143,6 +143,22 @@ describe('the pause after the first plain move-out of a batch', () => {
       await trial.closeFollowUps('unmanaged');
       await expectNoneToAskForTakeover(trial);
     }));
+
+  it.each([
+    { ocp: 'sh', text: /In OCP sh, / },
+    { ocp: 'hz', text: /In OCP hz, .*Taken back by OCP hz: payments/s },
+  ] as const)('sends its reader to OCP $ocp once that has the cluster', ({ ocp, text }) =>
+    runTrial({ requests: [{ migrations: ['payments', 'billing'] }] }, async (trial) => {
+      await trial.request({ hasCanary: true, hasNoTarget: true });
+      await waitAndExpect(trial, ['moved-out', 'open']);
+
+      await trial.useConsole(ocp, 'takeover');
+      await trial.checkFollowUps();
+      await trial.waitMinutes(2);
+
+      expect(trial.readCard()).toMatch(text);
+    }),
+  );
 });
 
 describe.each([

@@ -566,6 +566,15 @@ export const OTHER_SCENARIOS = {
         .nextMigration()
         .migrateRest(),
   },
+  'taken-back-and-paused': {
+    needsQueue: true,
+    spec: { ...NO_TARGET_SPEC, pauseAfterFirst: true },
+    steps: (builder) =>
+      builder
+        .approve()
+        .migrate()
+        .check({ ocps: ['hz'] }),
+  },
   'taken-back-with-obproxy': {
     proxies: [IN_PROXY_FIRST_ORDER],
     spec: NO_TARGET_SPEC,
