@@ -42,6 +42,21 @@ describe("an OBProxy's task", () => {
     expect(chooseProxyTask(proxy, status)).toBe(task);
   });
 
+  it("is to wait while its own cluster is queued, although another OBProxy's turn has come", () => {
+    const proxies = [PAYMENTS, LOYALTY].map((key) => ({
+      ...PROXY,
+      name: `odp of ${key}`,
+      order: 'clusters-first' as const,
+      serves: [key],
+      requestedClusters: [key],
+    }));
+    const { status } = buildRequest({ ...THREE_MIGRATIONS, proxies })
+      .approve()
+      .migrate();
+
+    expect(proxies.map((proxy) => chooseProxyTask(proxy, status))).toEqual(['move', 'wait']);
+  });
+
   it.each([
     { request: 'first', proxy: SHARED, target: 'sh', awaited: [LOYALTY] },
     { request: 'second', proxy: IN_SECOND_REQUEST, target: 'sh', awaited: [] },
