@@ -43,10 +43,17 @@ Example:
   moveout backup moveout.backup --env .env`;
 
 export const RESTORE_HELP = `
-This checks the whole file, and saves the current data as a new backup beside
-it. It then replaces the data in the configured directory or database. At its
-next start, Moveout pauses every approved request that has migrations left to
-start, because it may have been canceled after the backup.
+A restore is the last resort: requests and decisions made after the backup are
+lost, although their clusters may have moved. First read "Restoring a backup" in
+docs/operations.md.
+
+This checks the whole file, saves the current data as a new backup beside it,
+and names the requests of which it discards anything. It then replaces the data
+in the configured directory or database.
+
+At its next start, Moveout pauses every approved request that has migrations
+left to start, because it may have been canceled after the backup. A migration
+that was in progress at the backup continues, even if it was stopped since.
 
 Exit codes:
   0  the backup was restored

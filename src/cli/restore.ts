@@ -5,9 +5,11 @@ import { SetupError } from '../ports/errors.ts';
 import { switchToOwner } from '../storage/backends/filesystem-owner.ts';
 import { assertNotSimulated, loadBackup } from '../storage/backup/backup.ts';
 import { writeBackupFile } from '../storage/backup/backup-file.ts';
+import { findDataLoss } from '../storage/backup/data-loss.ts';
 import { restoreSnapshot } from '../storage/backup/restore.ts';
 import { isSnapshotKeyMissing, type Snapshot } from '../storage/backup/snapshot.ts';
 import { formatMissingKey, isKeyMissing } from '../storage/missing-key.ts';
+import { formatLossReport } from './loss-report.ts';
 import {
   acquireLeaseIfStopped,
   printLine,
@@ -21,6 +23,9 @@ const UNUSABLE_RECORDS =
   'Nothing was restored, because the backup has unusable records. If another key signed them, set that key. Otherwise, use another backup, or add --force to restore them as they are.';
 const FORCED_RESULT =
   'Moveout will skip the unusable records, and cannot protect their hosts. If they are "not signed" because you made this backup before you set the key, and you trust it, run `moveout verify --sign`.';
+/** Follows every restore, because the replaced data may itself be incomplete or, on a new server, missing. */
+const LOSS_WARNING =
+  'Any requests and decisions made after the backup are lost. Read the Slack channel from that time on, as "After a restore" in docs/operations.md describes.';
 const SAVE_REMEDY =
   'Nothing was restored, because the current data must be saved there first. Copy the backup to a writable folder with free space, and restore that copy.';
 
@@ -38,6 +43,7 @@ export function runRestore(givenFile: string, { isForced }: { readonly isForced:
     if (hasUnusableRecords && !isForced) throw new SetupError(UNUSABLE_RECORDS);
 
     await replaceData(config, snapshot, dirname(file));
+    printLine(LOSS_WARNING);
     printLine('When Moveout starts, it pauses every approved request that has migrations left to start.');
     if (hasUnusableRecords) printLine(FORCED_RESULT);
     return verification;
@@ -71,9 +77,10 @@ async function replaceData(config: Config, snapshot: Snapshot, backupFolder: str
     if (await isKeyMissing(backend, config.key)) throw new SetupError(formatMissingKey(backend.location));
 
     await acquireLeaseIfStopped(lease);
-    await restoreSnapshot(backend, snapshot, (replaced) =>
-      runAsCaller(() => saveReplaced(replaced, backupFolder)),
-    );
+    await restoreSnapshot(backend, snapshot, async (replaced) => {
+      await runAsCaller(() => saveReplaced(replaced, backupFolder));
+      for (const line of formatLossReport(await findDataLoss(replaced, snapshot))) printLine(line);
+    });
     printLine(`Restored the backup to ${backend.location}`);
   });
 }

@@ -65,8 +65,13 @@ export function verifySnapshot(
   location: string,
   key: string | undefined,
 ): Promise<Verification> {
+  return verifyRequests(withSignatures(createSnapshotBackend(snapshot, location), key));
+}
+
+/** Presents a snapshot as a read-only storage. */
+export function createSnapshotBackend(snapshot: Snapshot, location: string): StorageBackend {
   const refuseChange = () => Promise.reject(new StorageError('A snapshot cannot be changed.'));
-  const backend: StorageBackend = {
+  return {
     location,
     read: async (path) => snapshot.get(path),
     list: async (folder) =>
@@ -76,5 +81,4 @@ export function verifySnapshot(
     write: refuseChange,
     remove: refuseChange,
   };
-  return verifyRequests(withSignatures(backend, key));
 }

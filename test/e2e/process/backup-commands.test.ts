@@ -103,6 +103,26 @@ describe('moveout restore', () => {
     expect(await readData(setup.dataDir)).toEqual(setup.currentData);
   });
 
+  it('names each request that it discards, with its cluster', async () => {
+    const { code, stdout } = await setup.run(['restore', setup.file]);
+
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/MO-L4IR69.*shop0\d.*\n(.*\n)*Restored/);
+    expect(stdout.match(/shop0\d/g)?.sort()).toEqual(['shop01', 'shop02', 'shop03']);
+  });
+
+  it.each(['earlier', 'empty'])(
+    'names no request on the %s storage, but still warns of a loss',
+    async (name) => {
+      const { stdout } = await setup.run(['restore', setup.file], {
+        MOVEOUT_DATA_DIR: join(setup.root, name),
+      });
+
+      expect(stdout).not.toContain('MO-');
+      expect(stdout).toContain('after the backup are lost');
+    },
+  );
+
   it.each([
     { flaw: 'has a damaged record', path: REQUEST_FILE, text: '{', savedCode: 1 },
     { flaw: 'has a damaged version', path: 'version', text: '', savedCode: 0 },
