@@ -24,7 +24,8 @@ Environment variables:
 Exit codes:
   0  every record is intact
   1  at least one record is damaged or has no valid signature
-  2  the check could not run, for example because there is no data
+  2  the check could not run, for example because there is no data, or because
+     a backup is signed and no key is set
 
 Examples:
   moveout verify moveout.backup --env .env

@@ -7,7 +7,7 @@ import { assertNotSimulated, loadBackup } from '../storage/backup/backup.ts';
 import { writeBackupFile } from '../storage/backup/backup-file.ts';
 import { findDataLoss } from '../storage/backup/data-loss.ts';
 import { restoreSnapshot } from '../storage/backup/restore.ts';
-import { isSnapshotKeyMissing, type Snapshot } from '../storage/backup/snapshot.ts';
+import type { Snapshot } from '../storage/backup/snapshot.ts';
 import { formatMissingKey, isKeyMissing } from '../storage/missing-key.ts';
 import { formatLossReport } from './loss-report.ts';
 import {
@@ -35,8 +35,6 @@ export function runRestore(givenFile: string, { isForced }: { readonly isForced:
     assertRealInstallation(config);
 
     const { snapshot, verification } = await loadBackup(file, config.key);
-    if (isSnapshotKeyMissing(snapshot, config.key)) throw new SetupError(formatMissingKey(file));
-
     const hasUnusableRecords = verification.problems.length > 0;
     printProblems(verification);
     printLine(`Checked ${file}`);

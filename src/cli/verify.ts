@@ -8,7 +8,6 @@ import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
 import { switchToOwner } from '../storage/backends/filesystem-owner.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
 import { loadBackup } from '../storage/backup/backup.ts';
-import { isSnapshotKeyMissing } from '../storage/backup/snapshot.ts';
 import { assertHasData } from '../storage/format-version.ts';
 import { isKeyMissing } from '../storage/missing-key.ts';
 import { signAllRecords } from '../storage/record-signer.ts';
@@ -58,9 +57,7 @@ async function classifyLocation(location: string): Promise<'storage' | 'file'> {
 }
 
 async function verifyBackup(file: string, { key }: Config): Promise<Verification> {
-  const { snapshot, verification } = await loadBackup(file, key);
-  if (isSnapshotKeyMissing(snapshot, key)) warnOfMissingKey(file);
-
+  const { verification } = await loadBackup(file, key);
   printProblems(verification);
   printLine(`Checked ${file}`);
   return verification;

@@ -9,9 +9,10 @@ import {
   readVersion,
   type StoredVersion,
 } from '../format-version.ts';
+import { formatMissingKey } from '../missing-key.ts';
 import type { Verification } from '../request-store.ts';
 import { readBackupFile } from './backup-file.ts';
-import { type Snapshot, takeSnapshot, verifySnapshot } from './snapshot.ts';
+import { isSnapshotKeyMissing, type Snapshot, takeSnapshot, verifySnapshot } from './snapshot.ts';
 
 /**
  * Takes the snapshot for a backup, and changes nothing. Data of another format is accepted, because an upgrade makes
@@ -44,7 +45,7 @@ function assertCanBackUp(location: string, version: StoredVersion): void {
 /**
  * Reads a whole backup, and verifies its records.
  *
- * @throws {SetupError} If the file is damaged, or this version cannot restore it.
+ * @throws {SetupError} If the file is damaged, it is signed and there is no key, or this version cannot restore it.
  */
 export async function loadBackup(
   file: string,
@@ -65,6 +66,7 @@ export async function loadBackup(
       `${file} holds data in format ${version.format}, but this version of Moveout reads only format ${FORMAT_VERSION}. Use a version that reads that format.`,
     );
   }
+  if (isSnapshotKeyMissing(snapshot, key)) throw new SetupError(formatMissingKey(file));
 
   // The usual remedies concern the storage, and would mislead here.
   const { requests, problems } = await verifySnapshot(snapshot, file, key);

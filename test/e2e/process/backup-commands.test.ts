@@ -171,13 +171,16 @@ describe('moveout restore', () => {
 
 describe('without a key', () => {
   it('backup and verify warn about signed data', async () => {
-    for (const args of [['backup', newFile], ['verify'], ['verify', newFile]]) {
+    for (const args of [['backup', newFile], ['verify']]) {
       expect(await setup.run(args, NO_KEY)).toMatchObject({
         code: 0,
         stderr: expect.stringMatching(MISSING_KEY),
       });
     }
   });
+
+  it('verify refuses a signed backup, so that the documented restore ends before it stops the service', () =>
+    expectRefusal(['verify', setup.file], { settings: NO_KEY, reason: MISSING_KEY }));
 
   it('even a forced restore refuses a signed backup', async () => {
     const settings = { ...NO_KEY, MOVEOUT_DATA_DIR: join(setup.root, 'new') };
