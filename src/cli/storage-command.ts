@@ -44,6 +44,11 @@ export async function runStorageCommand(
 
 /** Returns the absolute path of a command's file. A URL is rejected without being quoted, because it may hold a password. */
 export function resolveBackupFile(argument: string): string {
+  if (argument === '-') {
+    throw new SetupError(
+      'Name a file, such as moveout.backup. A backup cannot use standard input or output.',
+    );
+  }
   if (/^mysql:|:\/\/|\/$/i.test(argument)) {
     throw new SetupError(
       'Name a file, such as moveout.backup. The directory or database comes from the settings.',

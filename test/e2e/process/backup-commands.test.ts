@@ -169,6 +169,10 @@ describe('moveout restore', () => {
   });
 });
 
+it.each(['backup', 'restore'])('%s asks for a name instead of taking "-" for a file', (command) =>
+  expectRefusal([command, '-'], { reason: /Name a file, such as/ }),
+);
+
 describe('without a key', () => {
   it('backup and verify warn about signed data', async () => {
     for (const args of [['backup', newFile], ['verify']]) {
