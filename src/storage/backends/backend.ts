@@ -1,9 +1,15 @@
 /** Errors and behavior that all storage backends share. */
+import { basename } from 'node:path';
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
 
 /** The backend is unreachable, and a retry may succeed. A rejection is a plain {@link StorageError}. */
 export class StorageUnavailableError extends StorageError {}
+
+/** Whether a file is another program's, even if it is named after a request, like a Mac's `._MO-7K2Q9X.json`. */
+export function isHiddenFile(path: string): boolean {
+  return basename(path).startsWith('.');
+}
 
 /** Creates the error for a write by a process that does not hold the leader lease. */
 export function createLeaseNotHeldError(): StorageError {

@@ -2,6 +2,7 @@
 import { access, constants, readdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { CheckFailedError, isSystemError } from '../../ports/errors.ts';
+import { isHiddenFile } from './backend.ts';
 import { STAGING_DIRECTORY } from './filesystem-directories.ts';
 import { ignoreErrorCode } from './filesystem-errors.ts';
 
@@ -61,7 +62,8 @@ async function listRequiredAccess(directory: string): Promise<RequiredAccess[]> 
 
     entries.push({ path, mode: R_OK | W_OK | X_OK });
     for (const fileName of await listNames(path)) {
-      if (REQUEST_FILE_PATTERN.test(fileName)) entries.push({ path: join(path, fileName), mode: R_OK });
+      const isRequestFile = REQUEST_FILE_PATTERN.test(fileName) && !isHiddenFile(fileName);
+      if (isRequestFile) entries.push({ path: join(path, fileName), mode: R_OK });
     }
   }
   return entries;

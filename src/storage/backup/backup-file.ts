@@ -12,6 +12,7 @@ import { createGunzip, createGzip } from 'node:zlib';
 import * as z from 'zod';
 import { formatSystemError } from '../../lib/errors.ts';
 import { isSystemError, SetupError } from '../../ports/errors.ts';
+import { isHiddenFile } from '../backends/backend.ts';
 import { syncDirectory } from '../backends/filesystem-directories.ts';
 import { isSnapshotPath, type Snapshot } from './snapshot.ts';
 
@@ -85,7 +86,8 @@ async function parseEntries(body: Buffer): Promise<Snapshot> {
   const snapshot = new Map<string, Buffer>();
   for await (const line of createInterface({ input: createGunzip().end(body) })) {
     const [path, text] = entrySchema.parse(JSON.parse(line));
-    snapshot.set(path, Buffer.from(text, 'latin1'));
+    // Version 0.9.0 took hidden files for records, and backed them up.
+    if (!isHiddenFile(path)) snapshot.set(path, Buffer.from(text, 'latin1'));
   }
   return snapshot;
 }

@@ -1,6 +1,7 @@
 /** Reads and checks everything that a backup holds. */
 import { StorageError } from '../../ports/errors.ts';
 import { type StorageBackend, VERSION_FILE } from '../../ports/storage.ts';
+import { isHiddenFile } from '../backends/backend.ts';
 import { hasSignature, withSignatures } from '../backends/signing.ts';
 import { type Verification, verifyRequests } from '../request-store.ts';
 
@@ -36,7 +37,7 @@ export async function takeSnapshot(backend: StorageBackend): Promise<Snapshot> {
       const paths = (await backend.list(folder)).map((name) => `${folder}/${name}`).filter(isSnapshotPath);
       for (const path of paths) {
         const isCopiedArchive = folder === 'archive' && snapshot.has(path);
-        if (!isCopiedArchive) await copy(path);
+        if (!isCopiedArchive && !isHiddenFile(path)) await copy(path);
       }
     }
   }

@@ -71,6 +71,15 @@ describe("the check of this user's access", () => {
     expect(await checkStorage(directory)).toHaveProperty('kind', 'passed');
   });
 
+  it("passes although a Mac's hidden file beside a request is not readable", async () => {
+    const directory = await createDataDirectory();
+    const file = join(directory, 'active/._MO-AAAAAA.json');
+    await fs.writeFile(file, '');
+    failAccess(file, R_OK);
+
+    expect(await checkStorage(directory)).toHaveProperty('kind', 'passed');
+  });
+
   it('passes although the running Moveout removes a file meanwhile', async () => {
     const directory = await createDataDirectory();
     failAccess(join(directory, 'sealed/MO-AAAAAA'), R_OK | W_OK, 'ENOENT');

@@ -32,6 +32,12 @@ describe('a backup file', () => {
     expect(await listFolder()).toEqual(['moveout.backup']);
   });
 
+  it("is read without a Mac's hidden file, which version 0.9.0 included", async () => {
+    await write(new Map([...SNAPSHOT, ['active/._MO-AAAAAA.json', Buffer.from('attributes')]]));
+
+    expect(await readBackupFile(file)).toEqual(SNAPSHOT);
+  });
+
   it('is private', async (context) => {
     skipWithout(context, 'file modes');
     await write();

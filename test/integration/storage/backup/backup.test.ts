@@ -95,6 +95,7 @@ describe('a backup', () => {
       'alive.json',
       'lease-1',
       'active/notes.txt',
+      `active/._${A}.json`,
       'sealed/moveout.env',
       `active/../../${A}.json`,
     ];
