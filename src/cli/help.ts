@@ -31,7 +31,12 @@ Examples:
   moveout verify moveout.backup --env .env
   moveout verify --env .env --sign`;
 
+export const INSTALLATION_ONLY_HINT = `This command is for an installation with real OCPs, not for the demo or for
+practice mode. If you have such an installation, pass its settings with --env.`;
+
 export const BACKUP_HELP = `
+${INSTALLATION_ONLY_HINT}
+
 The file holds the requests and their encrypted secrets, from the configured
 directory or database. It holds neither the settings nor the key.
 
@@ -44,6 +49,8 @@ Example:
   moveout backup moveout.backup --env .env`;
 
 export const RESTORE_HELP = `
+${INSTALLATION_ONLY_HINT}
+
 A restore is the last resort: requests and decisions made after the backup are
 lost, although their clusters may have moved. First read "Restoring a backup" in
 docs/operations.md.

@@ -9,9 +9,11 @@ import { findDataLoss } from '../storage/backup/data-loss.ts';
 import { restoreSnapshot } from '../storage/backup/restore.ts';
 import type { Snapshot } from '../storage/backup/snapshot.ts';
 import { formatMissingKey, isKeyMissing } from '../storage/missing-key.ts';
+import { INSTALLATION_ONLY_HINT } from './help.ts';
 import { formatLossReport } from './loss-report.ts';
 import {
   acquireLeaseIfStopped,
+  isRealInstallation,
   printLine,
   printProblems,
   resolveBackupFile,
@@ -32,7 +34,7 @@ const SAVE_REMEDY =
 export function runRestore(givenFile: string, { isForced }: { readonly isForced: boolean }): Promise<void> {
   return runStorageCommand(givenFile, async (config) => {
     const file = resolveBackupFile(givenFile);
-    assertRealInstallation(config);
+    if (!isRealInstallation(config)) throw new SetupError(`Nothing was restored.\n${INSTALLATION_ONLY_HINT}`);
 
     const { snapshot, verification } = await loadBackup(file, config.key);
     const hasUnusableRecords = verification.problems.length > 0;
@@ -46,24 +48,6 @@ export function runRestore(givenFile: string, { isForced }: { readonly isForced:
     if (hasUnusableRecords) printLine(FORCED_RESULT);
     return verification;
   });
-}
-
-function assertRealInstallation({ isPractice, slack, ocps }: Config): void {
-  if (isPractice) {
-    throw new SetupError(
-      'Practice mode keeps no data. To restore a real installation, remove MOVEOUT_PRACTICE.',
-    );
-  }
-  if (slack === undefined) {
-    throw new SetupError(
-      "No Slack tokens are set, so these are not the service's settings. Pass its settings file with --env.",
-    );
-  }
-  if (ocps.length === 0) {
-    throw new SetupError(
-      'Real requests must not run against simulated OCPs. Set OCP_NAMES to your real ones.',
-    );
-  }
 }
 
 async function replaceData(config: Config, snapshot: Snapshot, backupFolder: string): Promise<void> {

@@ -6,7 +6,7 @@ import { openOcps } from '../app/ocp-factory.ts';
 import { createStorage } from '../app/storage.ts';
 import { isSystemError, OperationalError, SetupError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
-import { VERSION_FILE } from '../ports/storage.ts';
+import { SAVED_DEMO_PREFIX, VERSION_FILE } from '../ports/storage.ts';
 import type { SlackSimulator } from '../simulators/slack/simulator.ts';
 import type { Lease } from '../storage/lease.ts';
 
@@ -25,7 +25,7 @@ export interface SavedDemo {
 
 /** Each inventory has its own directory, so that an earlier demo never hides an edit. Creates nothing. */
 export function locateSavedDemo(savedDemosDirectory: string, inventoryHash: string): SavedDemo {
-  const directory = resolve(savedDemosDirectory, `demo-${inventoryHash}`);
+  const directory = resolve(savedDemosDirectory, `${SAVED_DEMO_PREFIX}${inventoryHash}`);
   return { directory, isContinued: existsSync(join(directory, VERSION_FILE)) };
 }
 

@@ -42,6 +42,11 @@ export async function runStorageCommand(
   }
 }
 
+/** Whether these settings migrate real clusters. `loadConfig` has then required the Slack tokens too. */
+export function isRealInstallation({ isPractice, ocps }: Config): boolean {
+  return ocps.length > 0 && !isPractice;
+}
+
 /** Returns the absolute path of a command's file. A URL is rejected without being quoted, because it may hold a password. */
 export function resolveBackupFile(argument: string): string {
   if (argument === '-') {

@@ -1,8 +1,9 @@
 /** `moveout verify`: checks a backup, or the stored records even while Moveout is running. `--sign` signs those first. */
-import { stat } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { readdir, stat } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { type Config, isDatabaseUrl } from '../config/config.ts';
 import { SetupError } from '../ports/errors.ts';
+import { SAVED_DEMO_PREFIX, VERSION_FILE } from '../ports/storage.ts';
 import { loadAge, reencryptSecrets } from '../secrets/secret-store.ts';
 import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
 import { switchToOwner } from '../storage/backends/filesystem-owner.ts';
@@ -36,6 +37,7 @@ export function runVerify({ location: givenLocation, isSigning }: VerifyOptions)
       if (isSigning) throw new SetupError('--sign signs only stored data. To check a backup, leave it out.');
       return verifyBackup(resolve(location), config);
     }
+    if (config.slack === undefined) await assertNotOnlyDemos(location);
     if (isSigning) return signAndVerify(location, config);
     return withStorage(location, config, (storage) => verifyStorage(storage, config));
   });
@@ -54,6 +56,23 @@ async function classifyLocation(location: string): Promise<'storage' | 'file'> {
   throw new SetupError(
     `${resolve(location)} does not exist. Name a backup or a data directory, or name none and pass the service's settings with --env.`,
   );
+}
+
+/** Throws if a directory has saved demos but no data of its own. The message has the command that checks each demo. */
+async function assertNotOnlyDemos(location: string): Promise<void> {
+  // A database has no demos, and the check of the storage explains a directory that cannot be listed.
+  const names = await readdir(location).catch((): string[] => []);
+  const demos = names.filter((name) => name.startsWith(SAVED_DEMO_PREFIX));
+  if (demos.length === 0 || names.includes(VERSION_FILE)) return;
+
+  const directory = resolve(location);
+  const [, program] = process.argv;
+  const lines = [
+    `${directory} holds the demo's data, and none of an installation. To check a saved demo, run:`,
+    ...demos.map((name) => `  node "${program}" verify "${join(directory, name)}"`),
+    'To check an installation, pass its settings file with --env.',
+  ];
+  throw new SetupError(lines.join('\n'));
 }
 
 async function verifyBackup(file: string, { key }: Config): Promise<Verification> {

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { RELEASE_DATA } from '../../support/storage/release-data.ts';
 import { replaceBuiltin } from '../../support/system/builtin-mock.ts';
 import { snapshotDirectory } from '../../support/system/directory-snapshot.ts';
 import { type BackupSetup, createBackupSetup, readData } from './backup-setup.ts';
@@ -49,6 +50,10 @@ describe('moveout backup', () => {
       stderr: '',
     });
     expect(await snapshotDirectory(setup.dataDir)).toEqual(before);
+  });
+
+  it("needs only the storage's settings for an installation's data", async () => {
+    expect(await setup.run(['backup', newFile], NO_INSTALLATION)).toHaveProperty('code', 0);
   });
 
   it('keeps and names an unusable record, which only a forced restore accepts', async () => {
@@ -145,9 +150,9 @@ describe('moveout restore', () => {
     { input: 'a missing file', prepare: () => fs.rm(setup.file), reason: /ENOENT/ },
     { input: 'a truncated file', prepare: () => fs.truncate(setup.file, 500), reason: /incomplete/ },
     { input: 'a wrong key', settings: { MOVEOUT_KEY: 'k'.repeat(32) }, reason: /another key/ },
-    { input: 'practice mode', settings: { MOVEOUT_PRACTICE: 'yes' }, reason: /Practice mode/ },
+    { input: 'practice mode', settings: { MOVEOUT_PRACTICE: 'yes' }, reason: /practice mode/ },
     { input: 'settings without Slack tokens', settings: NO_INSTALLATION, reason: /--env/ },
-    { input: 'simulated OCPs', settings: { OCP_NAMES: 'example' }, reason: /OCP_NAMES/ },
+    { input: 'simulated OCPs', settings: { OCP_NAMES: 'example' }, reason: /real OCPs/ },
     { input: "a demo's storage", prepare: () => store('ocp.json', '{}'), reason: /simulated OCP/ },
     {
       input: 'an unreachable database',
@@ -197,5 +202,27 @@ describe('without a key', () => {
     await setup.run(['backup', newFile], { MOVEOUT_DATA_DIR: setup.root });
 
     await expectRefusal(['restore', newFile], { settings: NO_KEY, reason: MISSING_KEY });
+  });
+});
+
+describe('with only a saved demo and no settings', () => {
+  beforeEach(async () => {
+    await fs.rm(setup.dataDir, { recursive: true });
+    await fs.cp(join(RELEASE_DATA.directory, '0.9.0'), join(setup.dataDir, 'demo-1a2b'), { recursive: true });
+  });
+
+  it('verify mentions --env, and gives a command that checks the demo', async () => {
+    const { code, stderr } = await setup.run(['verify'], NO_INSTALLATION);
+    const [, directory = 'none'] = /node .* verify "?([^"\n]+)/.exec(stderr) ?? [];
+
+    expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('--env') });
+    expect(await setup.run(['verify', directory], NO_INSTALLATION)).toHaveProperty('code', 0);
+  });
+
+  it.each(['backup', 'restore'])('%s and its help say that it is not for the demo', async (command) => {
+    const reason = /real OCPs, not for the demo.*--env/s;
+
+    await expectRefusal([command, newFile], { settings: NO_INSTALLATION, reason });
+    expect((await setup.run([command, '--help'])).stdout).toMatch(reason);
   });
 });
