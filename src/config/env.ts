@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import * as z from 'zod';
 import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
+import { PROXY_LOGIN_ADVICE } from '../lib/text.ts';
 
 /** Environment variables by name, like `process.env`. */
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -92,7 +93,7 @@ export function tryParseUrl(text: string): URL | undefined {
   try {
     const url = new URL(text);
     // This throws if the credentials have an invalid escape, such as a lone %.
-    decodeURIComponent(`${url.username}${url.password}`);
+    decodeURIComponent(`${url.username}:${url.password}`);
     return url;
   } catch {
     // The error is dropped because it quotes the URL, which may hold a password.
@@ -104,8 +105,14 @@ export function isHttpUrl(text: string): boolean {
   return /^https?:$/.test(tryParseUrl(text)?.protocol ?? '');
 }
 
-const INVALID_PROXY_URL = 'must be the URL of an HTTP proxy, such as http://proxy.example.com:3128';
-export const httpProxySchema = z.string().refine(isHttpUrl, INVALID_PROXY_URL);
+/** undici throws if anything follows the port, as the rest of a login does after an unescaped `\`, `/`, `?` or `#`. */
+function isProxyUrl(text: string): boolean {
+  const { pathname, search, hash } = tryParseUrl(text) ?? {};
+  return isHttpUrl(text) && pathname === '/' && search === '' && hash === '';
+}
+
+const INVALID_PROXY_URL = `must be the URL of an HTTP proxy, without a path, such as http://proxy.example.com:3128. ${PROXY_LOGIN_ADVICE}`;
+export const httpProxySchema = z.string().refine(isProxyUrl, INVALID_PROXY_URL);
 
 /**
  * Converts a validation error, if any, to one sentence per problem. A schema's message is the part of the

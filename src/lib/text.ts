@@ -6,3 +6,7 @@ export function describeLeftoverQuotes(setting: string, value = ''): string | un
   if (!/^(['"]).*\1$/.test(value)) return undefined;
   return `${setting} begins and ends with a quote. Remove the quotes, because docker run and kubectl make them part of the value.`;
 }
+
+/** How to write a login in a proxy's URL. */
+export const PROXY_LOGIN_ADVICE =
+  'Percent-encode its user name and password: write % as %25, \\ as %5C, # as %23, / as %2F and ? as %3F.';

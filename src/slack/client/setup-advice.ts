@@ -1,6 +1,7 @@
 /** Tells an administrator how to fix the Slack errors that a wrong setup causes. */
 import { WebAPIHTTPError, WebAPIPlatformError, WebAPIRequestError } from '@slack/web-api';
 import { findRootCause, formatError, isTlsHandshakeCode } from '../../lib/errors.ts';
+import { PROXY_LOGIN_ADVICE } from '../../lib/text.ts';
 import { getErrorCode, SetupError } from '../../ports/errors.ts';
 import { getPlatformErrorCode, isTokenError } from './errors.ts';
 
@@ -80,7 +81,7 @@ function formatNetworkAdvice(cause: Error): string {
 
   const proxyStatus = REFUSED_TUNNEL.exec(cause.message)?.[1];
   if (proxyStatus === '407') {
-    return 'The proxy requires a login (HTTP 407). Set HTTPS_PROXY to a URL such as http://user:password@proxy.example.com:3128.';
+    return `The proxy requires a login (HTTP 407). Set HTTPS_PROXY to a URL such as http://user:password@proxy.example.com:3128. ${PROXY_LOGIN_ADVICE}`;
   }
   if (proxyStatus !== undefined) {
     return `The proxy refused to connect to Slack (HTTP ${proxyStatus}). Check HTTPS_PROXY, and that the proxy allows slack.com and its subdomains.`;

@@ -172,6 +172,32 @@ describe('the proxy for Slack', () => {
   });
 });
 
+describe.each(['HTTPS_PROXY', 'OCP_HZ_PROXY'])('the URL in %s', (name) => {
+  it.each([
+    { flaw: 'a backslash in its user name', url: 'http://CORP\\ada:hidden@proxy:3128' },
+    { flaw: 'a % in its password', url: 'http://ada:hidden%@proxy:3128' },
+    { flaw: 'a # in its password', url: 'http://ada:hidden#1@proxy:3128' },
+    // These three are valid URLs, whose host is `ada`.
+    { flaw: 'a # after the digits of its password', url: 'http://ada:12#hidden@proxy:3128' },
+    { flaw: 'a ? after the digits of its password', url: 'http://ada:12?hidden@proxy:3128' },
+    { flaw: 'a / after the digits of its password', url: 'http://ada:12/hidden@proxy:3128' },
+    { flaw: 'a path', url: 'http://proxy:3128/proxy.pac' },
+  ])('is rejected with $flaw, and the error says how to write it', ({ url }) => {
+    expect(listConfigIssues({ [name]: url })).toEqual([
+      expect.stringMatching(`^${name} .*path.*Percent-encode`),
+    ]);
+  });
+
+  it.each([
+    'http://proxy:3128/',
+    'http://[::1]:3128',
+    'http://ada@corp:p@ss:1@proxy',
+    'http://CORP%5Cada:50%25%23@proxy:3128',
+  ])('may be %s', (url) => {
+    expect(listConfigIssues({ [name]: url })).toEqual([]);
+  });
+});
+
 describe('the storage', () => {
   it('is the database if both a database and a directory are set', () => {
     const url = 'mysql://moveout@tenant%23c:p%40ss@db:2881/moveout?ssl={"rejectUnauthorized":true}';

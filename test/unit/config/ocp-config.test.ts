@@ -48,10 +48,6 @@ describe('the connection to an OCP', () => {
     expect(ocps).toMatchObject([{ proxy: undefined }, { proxy: undefined }]);
   });
 
-  it('rejects a proxy whose password has an unescaped %', () => {
-    expect(listBlamedSettings({ OCP_HZ_PROXY: 'http://u:50%@proxy:1' })).toEqual(['OCP_HZ_PROXY']);
-  });
-
   it('rejects a CA file that does not exist', () => {
     expect(listBlamedSettings({ OCP_HZ_CA_FILE: '/nowhere' })).toEqual(['OCP_HZ_CA_FILE']);
   });
