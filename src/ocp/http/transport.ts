@@ -4,6 +4,7 @@ import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
 import { Agent, DecoratorHandler, type Dispatcher, ProxyAgent, request } from 'undici';
 import { formatError } from '../../lib/errors.ts';
+import { createProxyClient } from '../../lib/proxy-client.ts';
 import { OcpError, RequestNotBuiltError } from '../../ports/ocp-client.ts';
 import { RequestNotSentError } from '../errors.ts';
 import { buildRequestHeaders, toCanonicalQuery } from './auth.ts';
@@ -142,7 +143,13 @@ function createDispatcher(
   if (proxy === undefined) return new Agent({ connect, ...commonOptions });
 
   const tls = { requestTls: connect, proxyTls: connect };
-  return new ProxyAgent({ ...commonOptions, ...tls, uri: proxy.href, proxyTunnel: true });
+  return new ProxyAgent({
+    ...commonOptions,
+    ...tls,
+    uri: proxy.href,
+    proxyTunnel: true,
+    clientFactory: createProxyClient,
+  });
 }
 
 /** Calls `onStart` right before a request is written to its connection. */

@@ -5,6 +5,7 @@ import type { ModalView } from '@slack/types';
 import { type AuthTestResponse, WebClient, type WebClientOptions } from '@slack/web-api';
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
 import { findRootCause, formatError } from '../../lib/errors.ts';
+import { createProxyClient } from '../../lib/proxy-client.ts';
 import { getErrorCode } from '../../ports/errors.ts';
 import type { CallInterceptor, Logger } from '../../ports/runtime.ts';
 import { getPlatformErrorCode, isTokenError } from './errors.ts';
@@ -57,8 +58,14 @@ export class InterceptedWebClient extends WebClient {
 export function createProxyDispatcher(proxy: SlackConnectionConfig['proxy']): Dispatcher | undefined {
   if (proxy === undefined) return undefined;
   const { url, except = '' } = proxy;
-  // The timeout ensures that a handshake is retried soon if the proxy never responds.
-  return new EnvHttpProxyAgent({ httpProxy: url, httpsProxy: url, noProxy: except, headersTimeout: 30_000 });
+  return new EnvHttpProxyAgent({
+    httpProxy: url,
+    httpsProxy: url,
+    noProxy: except,
+    clientFactory: createProxyClient,
+    // This limits the WebSocket's handshake in an open tunnel, for which Socket Mode has no timeout.
+    headersTimeout: 30_000,
+  });
 }
 
 /** Creates `WebClient` options without retries. Each client needs its own, because the SDK mutates them. */

@@ -281,7 +281,7 @@ describe('a proxy', () => {
     expect(tunnels).toHaveLength(1);
   });
 
-  it('that hangs makes a write time out after two minutes, and does not deliver it later', async () => {
+  it('that opens its tunnel only after a write has timed out does not deliver that write', async () => {
     const { url, tunnels, releasePendingTunnels } = await startProxy('wait');
     const { ocp, createClient, requests } = await stubOcp({}, { proxy: url });
     const deadline = new AbortController();
