@@ -23,7 +23,13 @@ const SDK_ERRORS = [WebAPIPlatformError, WebAPIRateLimitedError, WebAPIRequestEr
 export function wrapSlackError(error: unknown): unknown {
   const isSocketError = getErrorCode(error).startsWith('slack_socket_mode_');
   if (!isSocketError && !SDK_ERRORS.some((type) => error instanceof type)) return error;
-  return new SlackError('A call to Slack failed.', { cause: error });
+  return new SlackError(explainForeignResponse(error) ?? 'A call to Slack failed.', { cause: error });
+}
+
+/** Says what to check if a proxy or a firewall has answered in Slack's place; `undefined` for any other error. */
+export function explainForeignResponse(error: unknown): string | undefined {
+  if (!(error instanceof WebAPIHTTPError) || error.statusCode >= 500) return undefined;
+  return `Something other than Slack's API responded, with HTTP ${error.statusCode}. Check HTTPS_PROXY and SLACK_API_URL, and that the firewall allows slack.com and its subdomains.`;
 }
 
 /** The codes of errors that occur before a connection exists. */

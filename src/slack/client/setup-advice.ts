@@ -3,7 +3,7 @@ import { WebAPIHTTPError, WebAPIPlatformError, WebAPIRequestError } from '@slack
 import { findRootCause, formatError, isTlsHandshakeCode } from '../../lib/errors.ts';
 import { PROXY_LOGIN_ADVICE } from '../../lib/text.ts';
 import { getErrorCode, SetupError } from '../../ports/errors.ts';
-import { getPlatformErrorCode, isTokenError } from './errors.ts';
+import { explainForeignResponse, getPlatformErrorCode, isTokenError } from './errors.ts';
 
 /** The setting that holds one of the two Slack tokens. */
 export type TokenSetting = 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN';
@@ -47,9 +47,7 @@ export function formatSetupAdvice(error: unknown, setting: TokenSetting): string
   if (isTokenError(error)) return formatTokenAdvice(setting, error);
 
   if (error instanceof WebAPIRequestError) return formatNetworkAdvice(findRootCause(error));
-  if (error instanceof WebAPIHTTPError && error.statusCode < 500) {
-    return `Something other than Slack's API responded, with HTTP ${error.statusCode}. Check HTTPS_PROXY and SLACK_API_URL, and that the firewall allows slack.com.`;
-  }
+  if (error instanceof WebAPIHTTPError) return explainForeignResponse(error);
 
   if (!(error instanceof WebAPIPlatformError)) return undefined;
   const code = error.data.error;

@@ -2,7 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Logger as BoltLogger, LogLevel } from '@slack/logger';
 import type { ModalView } from '@slack/types';
-import { type AuthTestResponse, WebClient, type WebClientOptions } from '@slack/web-api';
+import {
+  type AuthTestResponse,
+  type FetchFunction,
+  WebAPIHTTPError,
+  WebClient,
+  type WebClientOptions,
+} from '@slack/web-api';
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
 import { findRootCause, formatError } from '../../lib/errors.ts';
 import { createProxyClient } from '../../lib/proxy-client.ts';
@@ -78,11 +84,30 @@ export function createClientOptions(
   return {
     logger,
     timeout: timeoutMs,
-    fetch: send ?? ((url, init) => fetch(url, { ...init, ...viaProxy })),
+    fetch: withJsonCheck(send ?? ((url, init) => fetch(url, { ...init, ...viaProxy })), apiUrl),
     retryConfig: { retries: 0 },
     rejectRateLimitedCalls: true,
     // Without an explicit URL, Bolt would read SLACK_API_URL itself, unvalidated.
     slackApiUrl: apiUrl,
+  };
+}
+
+/**
+ * Makes a Web API call fail with an HTTP error if it gets status 200 without a JSON object, as from a web filter. The
+ * SDK would take that page for Slack's error code. Uploads and response URLs are exempt, because they return plain text.
+ */
+function withJsonCheck(send: FetchFunction, apiUrl: string): FetchFunction {
+  return async (url, init) => {
+    const response = await send(url, init);
+    if (response.status !== 200 || !String(url).startsWith(apiUrl)) return response;
+
+    const body = await response.text();
+    if (!body.trimStart().startsWith('{')) {
+      throw new WebAPIHTTPError(response.status, response.statusText, {});
+    }
+
+    // The SDK reads the body too, and a response yields it only once.
+    return Object.assign(response, { text: async () => body });
   };
 }
 

@@ -1,8 +1,15 @@
 /** The common calls to Slack's Web API, and the logger that Bolt gets. */
 import { describe, expect, it, vi } from 'vitest';
-import { isResponseLost } from '../../../../src/slack/client/errors.ts';
+import { formatError } from '../../../../src/lib/errors.ts';
+import {
+  isPermanentSlackError,
+  isResponseLost,
+  wrapSlackError,
+} from '../../../../src/slack/client/errors.ts';
+import { formatSetupAdvice } from '../../../../src/slack/client/setup-advice.ts';
 import {
   createBoltLogger,
+  createClientOptions,
   fetchBotIdentity,
   InterceptedWebClient,
   sendPrivateMessage,
@@ -10,6 +17,7 @@ import {
   updateView,
 } from '../../../../src/slack/client/web-client.ts';
 import { buildModal } from '../../../../src/slack/text/blocks.ts';
+import { SILENT_LOG } from '../../../support/system/silent-log.ts';
 import { now, runInVirtualTime } from '../../../support/system/virtual-time.ts';
 import { toResponse } from '../../../support/world/slack.ts';
 
@@ -88,6 +96,37 @@ describe('a private message', () => {
     await expect(createFailingClient(new DOMException('timeout')).sendPrivately()).rejects.toSatisfy(
       isResponseLost,
     );
+  });
+});
+
+describe("a web filter's page", () => {
+  const PAGE = '<html>Blocked</html>';
+
+  function buildConfig(body: string, status = 200) {
+    const fetch = async () => new Response(body, { status });
+    return { botToken: '', appToken: '', logger: createBoltLogger(SILENT_LOG), fetch };
+  }
+
+  it.each([200, 403])(
+    'with status %i is blamed on the proxy or the firewall, and is not quoted',
+    async (status) => {
+      const client = new InterceptedWebClient(buildConfig(PAGE, status), (_service, _method, call) => call());
+
+      const error = await client.auth.test().catch((thrown: unknown) => thrown);
+
+      expect(isPermanentSlackError(error)).toBe(false);
+      // The first text is doctor's, and the second goes to the log and to /healthz.
+      for (const text of [formatSetupAdvice(error, 'SLACK_BOT_TOKEN'), formatError(wrapSlackError(error))]) {
+        expect(text).toMatch(/HTTPS_PROXY.*firewall/);
+        expect(text).not.toContain('html');
+      }
+    },
+  );
+
+  it('is not suspected in the plain text with which Slack confirms an upload', async () => {
+    const { fetch } = createClientOptions(buildConfig('OK - 12'));
+
+    expect(await fetch?.('https://files.slack.com/upload/v1/1')).toHaveProperty('status', 200);
   });
 });
 
