@@ -10,6 +10,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 process.stderr.on('error', () => undefined);
 
 if (checkNodeVersion()) {
+  const { exitWithInternalError } = await import('./cli/internal-error.ts');
+  // Node.js also passes an unhandled rejection to this listener, including that of `runProgram`.
+  process.on('uncaughtException', exitWithInternalError);
+
   const { runProgram } = await import('./cli/program.ts');
   await runProgram(process.argv.slice(2));
 }

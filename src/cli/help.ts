@@ -87,7 +87,7 @@ Environment variables:
 Exit codes:
   0  stopped with Ctrl+C or SIGTERM
   1  the servers could not start
-  2  the arguments or the --env file are invalid`;
+  2  the arguments or the --env file are invalid, or an internal error occurred`;
 
 export const INVENTORY_OPTION_HINT =
   '--inventory is only for npm run demo. Set a variable instead, as in: MOVEOUT_INVENTORY=mine.yaml npm start';

@@ -10,10 +10,12 @@ import { getErrorCode } from '../ports/errors.ts';
 import { openOcpSimulators } from '../simulators/ocp/factory.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../simulators/ocp/operations/credentials.ts';
 import { startOcpServer } from '../simulators/ocp/server/server.ts';
+import { isExpectedError } from './internal-error.ts';
 
 /** Starts both servers. If that fails, prints the reason and exits. */
 export async function runSimulateOcp(): Promise<void> {
   await startServers().catch((error: unknown) => {
+    if (!isExpectedError(error)) throw error;
     process.stderr.write(`${formatStartupError(error)}\n`);
     process.exit(1);
   });

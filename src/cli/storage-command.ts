@@ -10,6 +10,7 @@ import { formatMissingKey } from '../storage/missing-key.ts';
 import type { Verification } from '../storage/request-store.ts';
 import { openStorage } from '../storage/storage.ts';
 import type { StorageHandle } from '../storage/storage-handle.ts';
+import { formatInternalError, isExpectedError } from './internal-error.ts';
 
 /**
  * Loads the settings, runs a command and prints what it has verified. Sets the exit code to 1 if a record is unusable,
@@ -37,7 +38,8 @@ export async function runStorageCommand(
     printLine(`Signatures: ${config.key === undefined ? 'not checked, because no key is set' : 'checked'}`);
     process.exitCode = verification.problems.length === 0 ? 0 : 1;
   } catch (error) {
-    process.stderr.write(createMasker(secrets)(`${formatError(error)}\n`));
+    const report = isExpectedError(error) ? formatError(error) : formatInternalError(error);
+    process.stderr.write(createMasker(secrets)(`${report}\n`));
     process.exitCode = 2;
   }
 }

@@ -10,7 +10,7 @@ import moveout from '../../../package.json' with { type: 'json' };
 import { runInProcess } from '../../support/app/run-program.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
-import { startCommand } from './command.ts';
+import { preload, startCommand } from './command.ts';
 
 describe('the moveout command', () => {
   it('is executable, and prints its version', (context) => {
@@ -235,5 +235,24 @@ describe('a command that cannot run', () => {
 
     expect(result).toEqual({ code: 2, stdout: '', stderr: expect.stringMatching(reason) });
     expect(await readdir(directory)).toEqual([]);
+  });
+});
+
+describe('an unexpected error', () => {
+  const THROW = 'throw new TypeError("bug near " + process.env.MOVEOUT_KEY)';
+
+  it.each<{ place: string; line: string; bug: string }>([
+    { place: 'doctor', line: 'doctor', bug: THROW },
+    { place: 'a timer', line: 'simulate-ocp', bug: `setTimeout(() => { ${THROW} })` },
+    { place: "simulate-ocp's startup", line: 'simulate-ocp', bug: THROW },
+    { place: 'a command for the storage', line: 'verify .', bug: THROW },
+  ])('in $place is reported briefly, with its stack and without secrets', async ({ line, bug }) => {
+    const env = { ...preload(`process.stdout.write = () => { ${bug} };`), MOVEOUT_KEY: 'hunter'.repeat(6) };
+
+    const { exited, stderr } = await startCommand(line, env, { version: '6' });
+
+    expect(await exited).toMatchObject({ code: 2 });
+    expect(stderr()).toMatch(/internal error.*\nTypeError: bug near \*\*\*\n +at /);
+    expect(stderr()).not.toMatch(/hunter|dist\/.*\.js:\d/);
   });
 });
