@@ -8,8 +8,14 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
+import {
+  captureEphemeralReply,
+  openForm,
+  startAppHarness,
+  submitMoveOutForm,
+} from '../support/app/app-harness.ts';
 import { clickCardAction, waitForFinishedCard } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -31,6 +37,16 @@ describe('/moveout', () => {
   it('puts the unmanaged cluster first in `list`, and one that is not running before the running ones', async () => {
     expect(await runSubcommand('list')).toMatch(/loyalty:.*search:.*analytics:/s);
   });
+
+  it.each(['orders', 'analytics orders'])(
+    'says in the picker for `%s` which name is ambiguous',
+    async (names) => {
+      const picker = await (await openForm(ada, names)).waitForField(FIELDS.picker);
+
+      expect(picker.text()).toMatch(/Several clusters are named \W?orders\W?\./);
+      await picker.close();
+    },
+  );
 
   it('names the subcommands in `help`', async () => {
     expect(await runSubcommand('help')).toContain('/moveout status');
