@@ -1,6 +1,6 @@
-/** Which variables a child process, such as the password command, gets. `hunter` stands for a password. */
+/** Which variables are secret, and which a child process gets. `hunter` stands for a password. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { getChildProcessEnv } from '../../../src/config/env.ts';
+import { getChildProcessEnv, listEnvSecrets } from '../../../src/config/env.ts';
 
 interface VariableCase {
   readonly description: string;
@@ -64,4 +64,8 @@ describe('the environment of a child process', () => {
 
     expect(getChildProcessEnv()).toHaveProperty(name, value);
   });
+});
+
+it('counts the key as a secret, but not the path of its file', () => {
+  expect(listEnvSecrets({ MOVEOUT_KEY: 'hunter', MOVEOUT_KEY_FILE: '/key' })).toEqual(['hunter']);
 });
