@@ -56,8 +56,8 @@ lost, although their clusters may have moved. First read "Restoring a backup" in
 docs/operations.md.
 
 This checks the whole file, saves the current data as a new backup beside it,
-and names the requests of which it discards anything. It then replaces the data
-in the configured directory or database.
+and names the requests that are lost or set back. It then replaces the data in
+the configured directory or database.
 
 At its next start, Moveout pauses every approved request that has migrations
 left to start, because it may have been canceled after the backup. A migration

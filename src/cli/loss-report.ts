@@ -8,7 +8,7 @@ export function formatLossReport({ requests, unreadableCount }: DataLoss): strin
   const lines = requests.length === 0 ? [] : formatLostRequests(requests);
   if (unreadableCount > 0) {
     lines.push(
-      `Discarded records that cannot be read, and may hold later requests or decisions: ${unreadableCount}`,
+      `Unreadable records that are discarded: ${unreadableCount}. They may hold later requests or decisions. The saved file still has them.`,
     );
   }
   return lines;

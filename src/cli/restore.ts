@@ -22,7 +22,7 @@ import {
 } from './storage-command.ts';
 
 const UNUSABLE_RECORDS =
-  'Nothing was restored, because the backup has unusable records. If another key signed them, set that key. Otherwise, use another backup, or add --force to restore them as they are.';
+  'Nothing was restored, because the backup has unusable records. If another key signed them, set that key. Otherwise, use another backup, or add --force to restore them as they are. An older backup loses more requests.';
 const FORCED_RESULT =
   'Moveout will skip the unusable records, and cannot protect their hosts. If they are "not signed" because you made this backup before you set the key, and you trust it, run `moveout verify --sign`.';
 /** Follows every restore, because the replaced data may itself be incomplete or, on a new server, missing. */
@@ -34,7 +34,10 @@ const SAVE_REMEDY =
 export function runRestore(givenFile: string, { isForced }: { readonly isForced: boolean }): Promise<void> {
   return runStorageCommand(givenFile, async (config) => {
     const file = resolveBackupFile(givenFile);
-    if (!isRealInstallation(config)) throw new SetupError(`Nothing was restored.\n${INSTALLATION_ONLY_HINT}`);
+    if (!isRealInstallation(config)) {
+      const reason = config.isPractice ? 'MOVEOUT_PRACTICE is set' : 'no real OCP is configured';
+      throw new SetupError(`Nothing was restored, because ${reason}.\n${INSTALLATION_ONLY_HINT}`);
+    }
 
     const { snapshot, verification } = await loadBackup(file, config.key);
     const hasUnusableRecords = verification.problems.length > 0;

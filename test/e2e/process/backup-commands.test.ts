@@ -150,7 +150,7 @@ describe('moveout restore', () => {
     { input: 'a missing file', prepare: () => fs.rm(setup.file), reason: /ENOENT/ },
     { input: 'a truncated file', prepare: () => fs.truncate(setup.file, 500), reason: /incomplete/ },
     { input: 'a wrong key', settings: { MOVEOUT_KEY: 'k'.repeat(32) }, reason: /another key/ },
-    { input: 'practice mode', settings: { MOVEOUT_PRACTICE: 'yes' }, reason: /practice mode/ },
+    { input: 'practice mode', settings: { MOVEOUT_PRACTICE: 'yes' }, reason: /MOVEOUT_PRACTICE/ },
     { input: 'settings without Slack tokens', settings: NO_INSTALLATION, reason: /--env/ },
     { input: 'simulated OCPs', settings: { OCP_NAMES: 'example' }, reason: /real OCPs/ },
     { input: "a demo's storage", prepare: () => store('ocp.json', '{}'), reason: /simulated OCP/ },

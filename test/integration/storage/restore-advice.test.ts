@@ -12,7 +12,7 @@ const RECORD = {
   events: [buildRequestedEvent()],
   cursor: { postedSeq: 0 },
 };
-const LAST_RESORT = /last resort.*loses.*requests.*`moveout restore`\.$/;
+const LAST_RESORT = /last resort.*loses.*requests.*`moveout restore`/;
 
 describe('a restore is suggested last, and with its loss,', () => {
   it.each([

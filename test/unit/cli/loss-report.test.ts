@@ -26,7 +26,16 @@ describe('the report of what a restore discards', () => {
   });
 
   it('has only a count if nothing but unreadable records is discarded', () => {
-    expect(formatLossReport({ requests: [], unreadableCount: 2 })).toEqual([expect.stringMatching(/: 2$/)]);
+    expect(formatLossReport({ requests: [], unreadableCount: 2 })).toEqual([expect.stringContaining(': 2.')]);
+  });
+
+  it("drops the control characters in a cluster's name", () => {
+    const requests = buildRequests({ isSettled: false }).map((request) => ({
+      ...request,
+      clusters: ['\x1b[2J'],
+    }));
+
+    expect(formatLossReport({ requests, unreadableCount: 0 }).join()).not.toContain('\x1b');
   });
 
   it('is empty if nothing is discarded', () => {
