@@ -128,7 +128,11 @@ async function assertSlackConnected(
   { interactive }: SlackClients,
   socketMonitor: SocketMonitor,
 ): Promise<void> {
-  if (!socketMonitor.isConnected()) throw new CheckFailedError('Moveout is not connected to Slack.');
+  if (!socketMonitor.isConnected()) {
+    throw new CheckFailedError(
+      'Moveout is not connected to Slack. If this lasts, check the log, the firewall and HTTPS_PROXY.',
+    );
+  }
   await interactive.auth.test().catch((error: unknown) => {
     throw isTokenError(error) ? createInvalidTokenError('SLACK_BOT_TOKEN', error) : wrapSlackError(error);
   });

@@ -39,6 +39,6 @@ describe('the health of a running bot', () => {
       times: 99,
     });
     await controls.refreshSockets('cut');
-    await expectHealth(/"slack".*not connected/);
+    await expectHealth(/"slack".*not connected.*firewall.*HTTPS_PROXY/);
   });
 });

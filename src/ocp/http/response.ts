@@ -62,7 +62,7 @@ export function createResponseParser(
 
       // Once another endpoint has worked, the OCP's URL is right, so this endpoint may be what is missing.
       const mayBeUnsupported = knownEndpoints.size > 0 && !knownEndpoints.has(endpoint);
-      throw createNonApiResponseError(connection.name, request, response, mayBeUnsupported);
+      throw createNonApiResponseError(connection, request, response, mayBeUnsupported);
     }
     knownEndpoints.add(endpoint);
 
@@ -76,7 +76,7 @@ export function createResponseParser(
 
 /** Creates the error for a response without OCP's envelope, such as a page of its console or of a gateway. */
 function createNonApiResponseError(
-  ocpName: string,
+  { name: ocpName, proxy }: OcpConnection,
   { method, path }: OcpHttpRequest,
   { status, body, redirectUrl }: RawResponse,
   mayBeUnsupported: boolean,
@@ -102,7 +102,9 @@ function createNonApiResponseError(
   const cause = explainGatewayStatus(status);
   const advice =
     cause === undefined ? `Check ${setting}${pathAdvice}.` : `${cause} Otherwise, check ${setting}.`;
-  const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). ${advice}`;
+  const proxyAdvice =
+    proxy === undefined ? '' : ` Also check the proxy in ${getOcpSettingName(ocpName, 'PROXY')}.`;
+  const message = `OCP ${ocpName} returned ${bodyDescription} instead of API data (HTTP ${status}). ${advice}${proxyAdvice}`;
   return new OcpError({ message, ocp: ocpName }, { outcome: 'unknown' });
 }
 

@@ -84,7 +84,7 @@ export function createClientOptions(
   return {
     logger,
     timeout: timeoutMs,
-    fetch: withJsonCheck(send ?? ((url, init) => fetch(url, { ...init, ...viaProxy })), apiUrl),
+    fetch: withWebFilterCheck(send ?? ((url, init) => fetch(url, { ...init, ...viaProxy })), apiUrl),
     retryConfig: { retries: 0 },
     rejectRateLimitedCalls: true,
     // Without an explicit URL, Bolt would read SLACK_API_URL itself, unvalidated.
@@ -93,18 +93,18 @@ export function createClientOptions(
 }
 
 /**
- * Makes a Web API call fail with an HTTP error if it gets status 200 without a JSON object, as from a web filter. The
- * SDK would take that page for Slack's error code. Uploads and response URLs are exempt, because they return plain text.
+ * Turns a web filter's page with status 200 into an HTTP error. The SDK would take that page for Slack's error code or,
+ * after an upload or a command's response, for a success.
  */
-function withJsonCheck(send: FetchFunction, apiUrl: string): FetchFunction {
+function withWebFilterCheck(send: FetchFunction, apiUrl: string): FetchFunction {
   return async (url, init) => {
     const response = await send(url, init);
-    if (response.status !== 200 || !String(url).startsWith(apiUrl)) return response;
+    if (response.status !== 200) return response;
 
-    const body = await response.text();
-    if (!body.trimStart().startsWith('{')) {
-      throw new WebAPIHTTPError(response.status, response.statusText, {});
-    }
+    // The Web API returns a JSON object. Of Slack's other responses, Moveout assumes only that they are not HTML.
+    const body = (await response.text()).trimStart();
+    const isFromSlack = String(url).startsWith(apiUrl) ? body.startsWith('{') : !body.startsWith('<');
+    if (!isFromSlack) throw new WebAPIHTTPError(response.status, response.statusText, {});
 
     // The SDK reads the body too, and a response yields it only once.
     return Object.assign(response, { text: async () => body });

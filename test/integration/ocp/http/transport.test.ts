@@ -257,6 +257,13 @@ describe('a proxy', () => {
     expect(tunnelRequest.headers['proxy-authorization']).toBe(`Basic ${btoa('ops:p@ss')}`);
   });
 
+  it("is named as a possible source of a web page in place of OCP's response", async () => {
+    const { url } = await startProxy('allow');
+    const { ocp } = await stubOcp(replyWithText(200, '<html>Blocked</html>'), { proxy: url });
+
+    await expect(ocp.listClusters()).rejects.toThrow(/OCP_HZ_URL.*OCP_HZ_PROXY/);
+  });
+
   it('does not keep its tunnel after a write', async () => {
     const handler = vi.fn(replyWithPage([]));
     const { url } = await startProxy('allow');

@@ -123,6 +123,16 @@ describe("a web filter's page", () => {
     },
   );
 
+  it.each(['https://hooks.slack.com/commands/1', 'https://files.slack.com/upload/v1/1'])(
+    'does not count as a delivery to %s',
+    async (url) => {
+      await expect(createClientOptions(buildConfig(PAGE)).fetch?.(url)).rejects.toHaveProperty(
+        'statusCode',
+        200,
+      );
+    },
+  );
+
   it('is not suspected in the plain text with which Slack confirms an upload', async () => {
     const { fetch } = createClientOptions(buildConfig('OK - 12'));
 
