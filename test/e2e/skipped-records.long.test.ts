@@ -3,13 +3,19 @@
  * incomplete, and must say so.
  */
 
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SKIPPED_RECORDS_WARNING } from '../../src/slack/views/commands/commands.ts';
 import { captureEphemeralReply, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { startApp } from '../support/app/test-app.ts';
-import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  clickCardButton,
+  getRequestId,
+  openCardModal,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
 
 /** The bold part of the warning. */
 const [, HEADLINE] = SKIPPED_RECORDS_WARNING.split('*');
@@ -47,4 +53,15 @@ describe('a corrupt record', () => {
 
     expect((await openCardModal(ada, card, 'summary')).text()).toContain(HEADLINE);
   });
+});
+
+it('says that a card is out of date if its request is no longer stored', async () => {
+  const { ada, grace, dataDir, restart } = await startApp();
+  const card = await submitMoveOutForm(ada, 'payments');
+
+  await restart(undefined, () => rm(join(dataDir, 'active', `${getRequestId(card)}.json`)));
+
+  expect(await captureEphemeralReply(grace, () => clickCardButton(grace, card, 'approve'))).toContain(
+    'out of date',
+  );
 });

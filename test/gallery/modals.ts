@@ -11,6 +11,7 @@ import {
   formatDenial,
   formatNotSaved,
   formatOutdatedCard,
+  LOST_REQUEST_MESSAGE,
   SESSION_EXPIRED_MESSAGE,
   WRONG_USER_MESSAGE,
 } from '../../src/slack/text/errors.ts';
@@ -160,6 +161,7 @@ export const MODAL_SAMPLES: readonly Sample[] = [
     'summary sent as a file': formatSummarySent('MO-3QF0T1-summary.txt'),
     'summary file rejected': formatSummaryNotSent('file_uploads_disabled'),
     'summary file not sent': formatSummaryNotSent(undefined),
+    'lost request': LOST_REQUEST_MESSAGE,
     'not saved': formatNotSaved('The disk is full.'),
   }),
   ...(['maybe-saved', 'operational', 'internal'] as const).map((kind) => ({

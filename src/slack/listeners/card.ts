@@ -19,7 +19,7 @@ import {
 } from '../modals/lifecycle.ts';
 import { formatSubmitLabel } from '../text/actions.ts';
 import { buildSection, formatLink } from '../text/blocks.ts';
-import { formatOutdatedCard } from '../text/errors.ts';
+import { formatOutdatedCard, LOST_REQUEST_MESSAGE } from '../text/errors.ts';
 import { compact } from '../text/mrkdwn.ts';
 import type { RequestView } from '../text/view-context.ts';
 import { authorizeViewer } from '../view-access.ts';
@@ -47,7 +47,8 @@ export async function handleCardClick(
   if (value === undefined || !canAppearIn(body.view, value.action)) return;
 
   await withRequestId(value.id, async () => {
-    const request = await slack.engine.requireRequest(value.id);
+    const request = (await slack.engine.loadRequest(value.id))?.request;
+    if (request === undefined) return replyPrivately(slack, body, LOST_REQUEST_MESSAGE);
 
     // Old messages keep their buttons. A click on an outdated one only leads the user to the current state.
     const isOnAlert = findParentTs(body) !== undefined;
