@@ -33,7 +33,14 @@ const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly ExampleName[]>> =
     'incomplete',
     'completed-with-follow-ups',
   ],
-  large: ['awaiting-approval', 'running', 'problem-ocp-unreachable', 'completed-with-follow-ups'],
+  large: [
+    'awaiting-approval',
+    'running',
+    'problem-ocp-unreachable',
+    'completed-with-follow-ups',
+    'many-warnings-approval',
+    'many-warnings-completed',
+  ],
 };
 
 export const CARD_SAMPLES: readonly Sample[] = [

@@ -65,6 +65,8 @@ function toTextModal(title: string, name: string, lines: readonly string[]): Sam
 const SHOWN = [
   'approve: awaiting-approval (',
   'approve: awaiting-approval-with-first-backups (single)',
+  'retirement-approval (single)',
+  'approve: new-hosts-approval (single)',
   'unusual (single)',
   'unusual-off-peak (single)',
   'without-target (single)',

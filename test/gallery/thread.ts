@@ -68,6 +68,8 @@ const SHOWN = [
   'backups-with-many-reasons (single)',
   'stalled-with-follow-ups (single)',
   'taken-back-before-the-end (batch)',
+  'retirement-completed (single)',
+  'taken-over-without-backups (single)',
 ];
 
 /** Renders an example's whole thread: in the snapshot as one text, and for Slack's limits reply by reply. */
@@ -117,6 +119,7 @@ const threads = await Promise.all(
     buildExample('follow-up-backups-off', 'large'),
     buildExample('closed-with-backups-off', 'large'),
     buildExample('all-failed-with-long-errors', 'large'),
+    buildExample('many-warnings-completed', 'large'),
   ]
     .filter(({ name }) => !name.startsWith('problem-'))
     .map(renderThread),

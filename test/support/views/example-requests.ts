@@ -8,6 +8,7 @@ import type { RequestView } from '../../../src/slack/text/view-context.ts';
 import { EXAMPLE_SPEC } from '../domain/requests.ts';
 import { ExampleBuilder } from './example-builder.ts';
 import { buildThreeHostCluster, type ExampleScenario, POINTS_STRATEGY } from './example-steps.ts';
+import { LAYOUT_SCENARIOS } from './layout-scenarios.ts';
 import { createSnapshotView } from './memory-thread.ts';
 import { OTHER_SCENARIOS } from './other-scenarios.ts';
 import { buildProxy } from './proxy-steps.ts';
@@ -47,6 +48,7 @@ const SCENARIOS = {
   ...PROBLEM_SCENARIOS,
   ...FOLLOW_UP_SCENARIOS,
   ...OTHER_SCENARIOS,
+  ...LAYOUT_SCENARIOS,
 };
 
 /** The name of a state that the gallery shows. */
@@ -81,8 +83,9 @@ export function buildExample(
     recreated: target === undefined ? [] : [POINTS_STRATEGY.scope],
     needsFirstBackup: scenario.needsFirstBackup,
   };
+  const { changeCluster = (cluster) => cluster } = scenario;
   const migrations = [...layout.migrations, ...queue].map((clusters) =>
-    clusters.map((cluster) => ({ ...cluster, backups })),
+    clusters.map((cluster) => changeCluster({ ...cluster, backups })),
   );
   const spec = {
     ...EXAMPLE_SPEC,

@@ -43,6 +43,8 @@ export interface ExampleScenario {
   readonly needsQueue?: true;
   /** How each of its OBProxies differs from one that serves all of its clusters and moves first. */
   readonly proxies?: readonly Partial<ProxySpec>[];
+  /** Changes each cluster, whatever the size of the request. */
+  readonly changeCluster?: (cluster: ClusterSpec) => ClusterSpec;
   /** The target runs V4.3.5. */
   readonly needsFirstBackup?: true;
 }
