@@ -8,6 +8,7 @@ import {
   listActiveClusters,
   listWaitingClusters,
   type RequestStatus,
+  sortForTakeover,
 } from '../../../domain/status/status.ts';
 import { formatButtonReference, formatRetriedStep } from '../../text/actions.ts';
 import { formatBackupScope } from '../../text/follow-up-names.ts';
@@ -20,7 +21,7 @@ import type { RequestView } from '../../text/view-context.ts';
 
 export function describeRetry(view: RequestView): TextParts {
   const { status } = view;
-  const effect = `Moveout retries the ${formatRetriedStep(status).toLowerCase()} of ${formatClusters(listActiveClusters(status))}`;
+  const effect = `Moveout retries the ${formatRetriedStep(status).toLowerCase()} of ${formatActiveClusters(status)}`;
   const operation = status.recovery?.operation;
   if (operation?.taskId === undefined) return [`${effect}.`];
   return [`${effect} (${formatTaskLink({ ...operation, id: operation.taskId }, view)}).`];
@@ -30,7 +31,7 @@ export function describeResend(view: RequestView): TextParts {
   const { status } = view;
   const { ocp, kind } = status.recovery?.operation ?? {};
   return [
-    `Moveout asks ${formatOcpLink(ocp, view)} again for the ${kind} of ${formatClusters(listActiveClusters(status))}.`,
+    `Moveout asks ${formatOcpLink(ocp, view)} again for the ${kind} of ${formatActiveClusters(status)}.`,
     '⚠️ *Resend only if its Task Center has no such task.* If the first request did arrive, OCP receives it twice.',
   ];
 }
@@ -50,9 +51,16 @@ export function describeTakeOverAnyway(view: RequestView): TextParts {
   const { status } = view;
   const hosts = status.recovery?.undeletedHosts ?? [];
   return [
-    `OCP ${status.target} takes over ${formatClusters(listActiveClusters(status))}, although OCP ${status.source} may still list ${formatActiveHosts(hosts, view)}.`,
+    `OCP ${status.target} takes over ${formatClusters(sortForTakeover(listActiveClusters(status)))}, although OCP ${status.source} may still list ${formatActiveHosts(hosts, view)}.`,
     `⚠️ *Two OCPs will then have agents on ${selectPlural(hosts.length, 'this host', 'these hosts')}.*`,
   ];
+}
+
+/** Names the active migration's clusters in the order of its next step, which is a takeover once they have all left. */
+function formatActiveClusters(status: RequestStatus): string {
+  const clusters = listActiveClusters(status);
+  const isTakeover = status.recovery?.operation?.kind === 'takeover' || clusters.every(isUnmanaged);
+  return formatClusters(isTakeover ? sortForTakeover(clusters) : clusters);
 }
 
 function formatActiveHosts(hosts: readonly string[], { spec, status }: RequestView): string {
@@ -87,7 +95,7 @@ export function describeRollBack(view: RequestView, unreachableOcps: readonly st
 
   return [
     hasLeftSource
-      ? `OCP ${source} takes over ${names} again, without stopping the database. Monitoring resumes, and Moveout recreates the backup strategies or tells you which to set up.`
+      ? `OCP ${source} takes over ${formatClusters(sortForTakeover(active))} again, without stopping the database. Monitoring resumes, and Moveout recreates the backup strategies or tells you which to set up.`
       : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
     takeoverTaskLink !== undefined &&
       `Moveout first rolls back ${takeoverTaskLink}. If OCP does not allow that, Moveout aborts the task. An abort cannot be undone, and leaves an old record there with the status Taking Over.`,
@@ -172,7 +180,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
         ? `the OCP that manages ${formatClusters(elsewhere)}`
         : formatOcpLink(target, view);
     steps.push(
-      `If no OCP lists ${formatClusters(awaitingTakeover)}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.`,
+      `If no OCP lists ${formatClusters(sortForTakeover(awaitingTakeover))}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.`,
     );
   }
 

@@ -102,8 +102,8 @@ describe('the clusters of a problem', () => {
 
     // Whoever moved it out may have taken it over in an OCP that Moveout cannot see.
     expect(listShownClusters(builder)).toEqual([
-      { key: PAYMENTS, management: 'managed' },
       { key: REPLICA, management: 'unknown' },
+      { key: PAYMENTS, management: 'managed' },
     ]);
   });
 });

@@ -14,7 +14,7 @@ const MANAGED_BY_HZ = { kind: 'managed', ocps: ['hz'] };
 const MANAGED_BY_SH = { kind: 'managed', ocps: ['sh'] };
 
 /**
- * Lists the phase and the management of each cluster, in the order of the migrations. A primary precedes its standby.
+ * Lists the phase and the management of each cluster, in the order of the migrations. A standby precedes its primary.
  */
 function listClusterStates({ status }: RequestBuilder) {
   return status.clusters.map(({ phase, management }) => ({ phase, management }));
@@ -102,8 +102,8 @@ describe('a cluster whose migration has stalled on two managing OCPs', () => {
     builder.stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'source', [REPLICA]: 'both' } });
 
     expect(listClusterStates(builder)).toEqual([
-      { phase: 'stalled', management: MANAGED_BY_HZ },
       { phase: 'stalled', management: { kind: 'managed', ocps: ['hz', 'sh'] } },
+      { phase: 'stalled', management: MANAGED_BY_HZ },
     ]);
   });
 
@@ -245,8 +245,8 @@ describe('a cluster that is seen in no OCP after a sighting in a third one', () 
 
     // The standby's move-out is still running, so the source has it.
     expect(listClusterStates(builder)).toEqual([
-      { phase: 'moving-out', management: { kind: 'unmanaged' } },
       { phase: 'moving-out', management: MANAGED_BY_HZ },
+      { phase: 'moving-out', management: { kind: 'unmanaged' } },
     ]);
   });
 
@@ -298,10 +298,10 @@ describe('a cluster that has moved out', () => {
     builder.atMinute(1).startTask('move-out', { cluster: REPLICA }).completeTask();
     builder.observe({ missingClusters: [PAYMENTS], thirdOcps: { [PAYMENTS]: 'bj' } });
 
-    // The primary, which the source no longer lists, comes first.
+    // The primary, which the source no longer lists, comes last.
     expect(listClusterStates(builder)).toEqual([
-      { phase: 'moving-out', management: UNKNOWN_MANAGER },
       { phase: 'taking-over', management: unmanagedSinceMinute1 },
+      { phase: 'moving-out', management: UNKNOWN_MANAGER },
     ]);
   });
 
@@ -460,8 +460,8 @@ describe('a cluster whose migration has ended', () => {
 
     // Only the standby has moved out and lost its credentials, so only it has a follow-up and is still watched.
     expect(listClusterStates(builder)).toEqual([
-      { phase: 'not-migrated', management: { kind: 'unwatched', ocps: ['hz'] } },
       { phase: 'rolled-back', management: MANAGED_BY_HZ },
+      { phase: 'not-migrated', management: { kind: 'unwatched', ocps: ['hz'] } },
     ]);
   });
 });

@@ -31,8 +31,8 @@ describe("the state of a cluster's database", () => {
     builder.send('move-out', { cluster: REPLICA, status: 'STOPPED' });
 
     expect(builder.status.clusters).toMatchObject([
-      { key: PAYMENTS, databaseState: 'RUNNING' },
       { key: REPLICA, databaseState: 'STOPPED' },
+      { key: PAYMENTS, databaseState: 'RUNNING' },
     ]);
   });
 
@@ -49,8 +49,8 @@ describe("the state of a cluster's database", () => {
     builder.observe({ databaseStates: { [PAYMENTS]: 'UNAVAILABLE' } });
 
     expect(builder.status.clusters).toMatchObject([
-      { key: PAYMENTS, databaseState: 'UNAVAILABLE' },
       { key: REPLICA, databaseState: 'STOPPED' },
+      { key: PAYMENTS, databaseState: 'UNAVAILABLE' },
     ]);
   });
 
@@ -212,8 +212,8 @@ describe('the takeover that a request without a target leaves to its users', () 
     builder.check({ ocps: ['bj'] }, [PAYMENTS]);
 
     expect(builder.status.clusters).toMatchObject([
-      { key: PAYMENTS, takeoverState: 'confirmed' },
       { key: REPLICA, takeoverState: 'needed' },
+      { key: PAYMENTS, takeoverState: 'confirmed' },
     ]);
   });
 });
@@ -268,8 +268,8 @@ describe('the status of a migrated cluster', () => {
     const { status } = buildRequest(PAYMENTS_WITH_STANDBY).approve().migrate();
 
     expect(status.clusters).toMatchObject([
-      { key: PAYMENTS, credentialFile: 'payments-1001.zip' },
       { key: REPLICA, credentialFile: 'replica-1001.zip' },
+      { key: PAYMENTS, credentialFile: 'payments-1001.zip' },
     ]);
   });
 
@@ -299,8 +299,8 @@ describe('the status of a migrated cluster', () => {
     builder.observeRequest({ checks: new Map([[PAYMENTS, { checkedAt: isoAtMinute(9) }]]) });
 
     expect(builder.status.clusters).toMatchObject([
-      { key: PAYMENTS, checkedAt: isoAtMinute(9) },
       { key: REPLICA, checkedAt: isoAtMinute(1) },
+      { key: PAYMENTS, checkedAt: isoAtMinute(9) },
     ]);
   });
 });
