@@ -15,8 +15,8 @@ import type {
   SectionBlock,
   StaticSelect,
 } from '@slack/types';
-import { chunk } from 'es-toolkit';
-import { buildMrkdwn, getTextLength, SLACK_LIMITS, toSingleLine, truncate } from './mrkdwn.ts';
+import { chunk, sumBy } from 'es-toolkit';
+import { buildMrkdwn, compact, getTextLength, SLACK_LIMITS, toSingleLine, truncate } from './mrkdwn.ts';
 
 /** Builds a text object of one line. Slack rejects an empty text, so that gets a placeholder. */
 function buildPlainText(text: string, limit: number): PlainTextElement {
@@ -218,6 +218,39 @@ export function buildSections(
   const lastVisible = visible.pop();
   visible.push(`${lastVisible}\n… and ${hiddenLines.length} more${overflowHint}`);
   return visible.map(buildSection);
+}
+
+/** How many characters of text a message may have, however they are spread over its blocks. */
+export const MAX_MESSAGE_LENGTH = MAX_MESSAGE_SECTIONS * SLACK_LIMITS.sectionText;
+
+/** Counts the characters of these paragraphs or lines, with a line break for each. */
+export function getTotalLength(texts: readonly string[]): number {
+  return sumBy(texts, (text) => getTextLength(text) + 1);
+}
+
+/**
+ * Gives each paragraph of mrkdwn a section of its own, or several if it needs them. The lines after the first
+ * `maxLength` characters are only counted.
+ */
+export function buildParagraphs(
+  paragraphs: readonly string[],
+  { maxLength = MAX_MESSAGE_LENGTH, overflowHint = '' } = {},
+): SectionBlock[] {
+  const texts: string[] = [];
+  let length = 0;
+  let hiddenCount = 0;
+  for (const paragraph of compact(paragraphs)) {
+    const visible: string[] = [];
+    for (const line of paragraph.split('\n').flatMap(splitLongLine)) {
+      length += getTotalLength([line]);
+      if (length <= maxLength) visible.push(line);
+      else hiddenCount += 1;
+    }
+    texts.push(...packLines(visible));
+  }
+
+  if (hiddenCount > 0) texts.push(`… and ${hiddenCount} more${overflowHint}`);
+  return texts.map(buildSection);
 }
 
 /** Joins lines of mrkdwn into as few texts as possible, each of which fits in a section. */

@@ -8,14 +8,20 @@ import { truncateFallback } from '../../text/mrkdwn.ts';
 import { renderAlertButtons } from '../card/buttons.ts';
 import type { Reply } from './reply.ts';
 
-/** Renders a reply as a message: its text in sections and, for an alert, its buttons. */
+/** Follows the count of the lines that do not fit in a message about the request with this ID. */
+export function formatSummaryHint(requestId: string): string {
+  return `. Run \`/moveout history ${requestId}\` for all.`;
+}
+
+/** Renders a reply as a message: its text and, for an alert, its buttons. */
 export function renderReply(reply: Reply): MessageContent {
   const { text, notification = text, topic, alert, isBroadcast, summaryId } = reply;
-  const overflowHint = summaryId === undefined ? '' : `. Run \`/moveout history ${summaryId}\` for all.`;
-  const sections = buildSections(text.split('\n'), { maxBlocks: MAX_MESSAGE_SECTIONS, overflowHint });
+  const overflowHint = summaryId === undefined ? '' : formatSummaryHint(summaryId);
+  const body =
+    reply.blocks ?? buildSections(text.split('\n'), { maxBlocks: MAX_MESSAGE_SECTIONS, overflowHint });
 
-  const blocks: MessageContent['blocks'] = sections.map((section, index) =>
-    index === 0 && topic !== undefined ? { ...section, block_id: JSON.stringify(topic) } : section,
+  const blocks: MessageContent['blocks'] = body.map((block, index) =>
+    index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
   );
 
   const buttons = alert === undefined ? [] : renderAlertButtons(alert.problem, alert.view.status);

@@ -1,9 +1,12 @@
+import type { KnownBlock } from '@slack/types';
 import type { Problem } from '../../../domain/status/problem.ts';
 import type { RequestView } from '../../text/view-context.ts';
 
 export interface Reply {
   /** In mrkdwn. */
   readonly text: string;
+  /** Shows `text` in a layout of its own. Without them, it is packed into as few sections as possible. */
+  readonly blocks?: readonly KnownBlock[];
   /** The text of its notification, without markup. Defaults to `text`. */
   readonly notification?: string;
   readonly topic?: ReplyTopic;
