@@ -5,7 +5,7 @@ import { SlackApiError } from '../../src/simulators/slack/errors.ts';
 import { LIMITS } from '../../src/simulators/slack/limits.ts';
 import { filterObjects } from '../../src/simulators/slack/shared/json.ts';
 import { GALLERY } from './index.ts';
-import { formatSample, type Sample, toPayload } from './sample.ts';
+import { formatSample, isFoldable, type Sample, toPayload } from './sample.ts';
 
 /** Lists what Slack would reject in a sample, and any value that was formatted by mistake, such as `undefined`. */
 function listSlackViolations(sample: Sample): string[] {
@@ -60,10 +60,13 @@ describe.each(Object.entries(GALLERY))('the gallery area %j', (_, samples) => {
     expect(notifications.filter((text) => /<!date|<https:..\w+.example/.test(text))).toEqual([]);
   });
 
-  it('marks every section as expanded, because Slack could otherwise fold a warning away', () => {
-    const blocks = samples.flatMap((sample) => filterObjects(toPayload(sample).blocks));
+  it("lets Slack fold only the steps of an OBProxy's procedure, because it could otherwise hide a warning", () => {
+    const blocks = samples.flatMap((sample) => {
+      const all = filterObjects(toPayload(sample).blocks);
+      return all[0]?.block_id === JSON.stringify({ kind: 'proxy-procedure' }) ? all.slice(0, 1) : all;
+    });
 
-    expect(blocks.filter(({ type, text, expand }) => type === 'section' && text && !expand)).toEqual([]);
+    expect(blocks.filter(isFoldable)).toEqual([]);
   });
 
   it('refers to no file in the repository, which Slack users may not have', () => {

@@ -44,11 +44,16 @@ export function formatSample(sample: Sample): string {
 const joinNonEmptyLines = (lines: readonly string[]) => lines.filter((line) => line !== '').join('\n');
 const getText = (text: Json | undefined) => (isObject(text) ? String(text.text) : '');
 
+/** Whether Slack may hide part of a block's text behind "See more". */
+export function isFoldable({ type, text, expand }: JsonObject): boolean {
+  return type === 'section' && text !== undefined && !expand;
+}
+
 function formatBlock(block: JsonObject): string {
   switch (String(block.type)) {
     case 'section':
       return joinNonEmptyLines([
-        getText(block.text),
+        `${isFoldable(block) ? '(folded) ' : ''}${getText(block.text)}`,
         ...filterObjects(block.fields).map((field) => `| ${getText(field).replaceAll('\n', '\n|   ')}`),
         formatElement(block.accessory),
       ]);

@@ -20,6 +20,7 @@ import {
   formatWithdrawal,
   formatWithdrawnMoveOut,
 } from '../../src/slack/views/thread/proxy-messages.ts';
+import { formatProxyProcedure } from '../../src/slack/views/thread/proxy-procedure.ts';
 import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
 import {
   formatChecklist,
@@ -138,6 +139,12 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     .flatMap(renderAlerts),
   ...nameSamples({
     'all-clear': formatAllClear(stalled, stalled.status.clusters).text,
+    'the procedure for an OBProxy': renderReply(
+      formatProxyProcedure(buildExample('retirement-approval').view),
+    ),
+    'the procedure for several OBProxies': renderReply(
+      formatProxyProcedure(buildExample('obproxy-approval').view),
+    ),
     'a finished OBProxy move-out': formatFinishedMoveOut(proxies, pausedProxyWait).text,
     'a withdrawn OBProxy move-out': formatWithdrawnMoveOut(proxies).text,
     'the withdrawal of an OBProxy move-out': formatWithdrawal(proxies, pausedProxyWait).text,
