@@ -2,7 +2,7 @@
 
 import { DateTime } from 'luxon';
 import { expect, it } from 'vitest';
-import { OFF_PEAK_WARNING } from '../../src/slack/text/findings.ts';
+import { OFF_PEAK_WARNING } from '../../src/slack/text/request-warnings.ts';
 import { fillRequestForm, openMoveOutForm, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { startApp } from '../support/app/test-app.ts';
 import { getMessageText } from '../support/slack/block-text.ts';

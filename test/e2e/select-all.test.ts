@@ -8,7 +8,6 @@
 
 import { afterAll, describe, expect, it } from 'vitest';
 import { formatSelectionLimit } from '../../src/slack/form/preselection.ts';
-import { formatClusterWarning } from '../../src/slack/text/findings.ts';
 import { fillRequestForm, openForm, selectNoTarget, startAppHarness } from '../support/app/app-harness.ts';
 import { startApp } from '../support/app/test-app.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
@@ -75,7 +74,7 @@ describe('the selection of clusters', () => {
     const remove = ['analytics', 'archive_2024', 'orders:1002', 'orders:1003', 'loyalty', 'coupons'];
     const form = await selectAllClusters(ada, { add: ['ocp_meta'], remove });
 
-    const warning = formatClusterWarning({ code: 'suspected-metadata', ocp: 'hz' });
+    const warning = "ocp_meta may be OCP hz's metadata cluster";
     expect(form.text()).toContain(warning);
     expect(getMessageText((await submitAndCancel(form, '4 clusters')).card)).toContain(warning);
   });

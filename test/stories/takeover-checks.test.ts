@@ -6,7 +6,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulatedCluster } from '../../src/simulators/ocp/state/schemas.ts';
 import { CHECK_AGAIN_LABEL } from '../../src/slack/form/intro.ts';
-import { formatClusterWarning } from '../../src/slack/text/findings.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 import {
@@ -78,7 +77,7 @@ describe.each<{ title: string; objection: Responder }>([
       expect(form.getError(FIELDS.proxyroPassword)).toContain('until after the move-out');
       expect(await trial.complete(form)).toBeUndefined();
 
-      const warning = formatClusterWarning({ code: 'precheck-incomplete', ocp: 'sh' });
+      const warning = 'cannot be fully checked before its move-out';
       expect((await trial.clickCard('approve'))?.text()).toContain(warning);
       expect(trial.readCard()).toContain(warning);
       await trial.decide('approve');

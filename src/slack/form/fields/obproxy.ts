@@ -10,10 +10,12 @@ import {
   MAX_CLUSTERS_WITH_OWN_PASSWORDS,
 } from '../../../domain/request/takeover-prompts.ts';
 import { buildButton, buildContextBlock, buildSection, buildSections } from '../../text/blocks.ts';
-import { formatProxyPlan } from '../../text/facts.ts';
+import { formatProxyOrders } from '../../text/facts.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatCount, formatNames, formatProxies } from '../../text/lists.ts';
+import { listProxyWarnings } from '../../text/request-warnings.ts';
 import type { RequestView } from '../../text/view-context.ts';
+import { formatWarning } from '../../text/warning.ts';
 import {
   type FormField,
   type FormModel,
@@ -32,7 +34,7 @@ export const OBPROXY_FIELD: FormField = {
   isVisible: (form) => listFormProxies(form).length > 0,
   render: (form) => {
     const { spec } = toRequestPreview(form);
-    const lines = formatProxyPlan(spec).split('\n');
+    const lines = [...formatProxyOrders(spec), ...listProxyWarnings(spec).map(formatWarning)];
     return [
       ...buildSections(lines, { maxBlocks: 4 }),
       ...renderManualTakeoverWarning(spec),

@@ -4,8 +4,8 @@ import { getStartTime, mayMissOffPeak } from '../../../domain/schedule/start-tim
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
 import { buildContextBlock, buildInput, buildOption, buildSelect } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
-import { OFF_PEAK_WARNING } from '../../text/findings.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
+import { OFF_PEAK_WARNING } from '../../text/request-warnings.ts';
 import { type FormField, type FormModel, isStartComplete, type StartChoice } from '../model.ts';
 
 export const START_BLOCK_ID = 'start';

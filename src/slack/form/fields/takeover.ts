@@ -8,7 +8,10 @@ import type { NamedResource, TakeoverPrompts } from '../../../domain/request/tak
 import { getTextValue, type ViewState } from '../../modals/view-state.ts';
 import { buildOption, buildSelect, buildTextInput } from '../../text/blocks.ts';
 import { formatCount } from '../../text/lists.ts';
+import { compact } from '../../text/mrkdwn.ts';
+import { formatUntestedHosts } from '../../text/request-warnings.ts';
 import { type FormField, getFormTakeoverPrompts } from '../model.ts';
+import { toRequestPreview } from '../request-spec.ts';
 import { getPasswordBlockId, parsePasswords, renderPasswordInputs } from './passwords.ts';
 
 const CREDENTIAL_BLOCK_ID = 'credential';
@@ -19,7 +22,8 @@ export const NEW_HOSTS_FIELD: FormField = {
   id: CREDENTIAL_BLOCK_ID,
   render: (form) => {
     const prompts = getFormTakeoverPrompts(form);
-    return prompts === undefined ? [] : renderCredentialFields(prompts);
+    if (prompts === undefined) return [];
+    return renderCredentialFields(prompts, formatUntestedHosts(toRequestPreview(form)));
   },
 };
 
@@ -39,9 +43,9 @@ function getHostActionId(blockId: string, { ocp }: TakeoverPrompts): string {
 }
 
 /** Renders the SSH credential and the host type with which the OCP adds hosts, if it has any to add. */
-function renderCredentialFields(prompts: TakeoverPrompts): KnownBlock[] {
+function renderCredentialFields(prompts: TakeoverPrompts, hint?: string): KnownBlock[] {
   if (prompts.newHosts.length === 0) return [];
-  const blocks = [renderCredentialInput(prompts)];
+  const blocks = [renderCredentialInput(prompts, hint)];
 
   const { types } = prompts.hostOptions;
   if (types.length > 1) {
@@ -53,7 +57,7 @@ function renderCredentialFields(prompts: TakeoverPrompts): KnownBlock[] {
 }
 
 /** Renders the SSH credential as a select, or as an input for its ID if the OCP lists none. */
-function renderCredentialInput(prompts: TakeoverPrompts): KnownBlock {
+function renderCredentialInput(prompts: TakeoverPrompts, hint: string | undefined): KnownBlock {
   const { ocp: ocpName, newHosts, hostOptions, chosenHostSettings } = prompts;
   const { credentials = [] } = hostOptions;
   const earlierId = chosenHostSettings?.credentialId;
@@ -64,11 +68,15 @@ function renderCredentialInput(prompts: TakeoverPrompts): KnownBlock {
   };
   if (credentials.length > 0) {
     const selectedId = credentials.length === 1 ? credentials[0]?.id : earlierId;
-    return buildSelect(field, toResourceOptions(credentials), selectedId);
+    return buildSelect({ ...field, hint }, toResourceOptions(credentials), selectedId);
   }
 
-  const hint = `OCP ${ocpName} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
-  return buildTextInput({ ...field, hint, initialValue: earlierId?.toString() });
+  const advice = `OCP ${ocpName} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
+  return buildTextInput({
+    ...field,
+    hint: compact([advice, hint]).join(' '),
+    initialValue: earlierId?.toString(),
+  });
 }
 
 function toResourceOptions(resources: readonly NamedResource[]): PlainTextOption[] {

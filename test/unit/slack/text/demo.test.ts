@@ -2,15 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import { formatDemoNote } from '../../../../src/slack/text/demo-notes.ts';
 import { formatExpectedDuration } from '../../../../src/slack/text/facts.ts';
-import { formatWarnings } from '../../../../src/slack/text/findings.ts';
 import { formatProgressLine } from '../../../../src/slack/text/progress-line.ts';
+import { formatUntestedHosts, listApprovalWarnings } from '../../../../src/slack/text/request-warnings.ts';
 import type { RequestView } from '../../../../src/slack/text/view-context.ts';
 import { buildExample } from '../../../support/views/example-requests.ts';
 
 const { view } = buildExample('awaiting-approval', 'single');
 
 describe('the demo', () => {
-  it('leaves out only the warnings about new hosts and an empty target, because its target is already set up', () => {
+  it('leaves out only the warning about an empty target, because its target is already set up', () => {
     const migrations = view.spec.migrations.map((clusters) =>
       clusters.map((cluster) => ({
         ...cluster,
@@ -21,12 +21,15 @@ describe('the demo', () => {
     const real: RequestView = { ...view, spec: { ...view.spec, isTargetEmpty: true, migrations } };
 
     const arbitration = expect.stringContaining('arbitration');
-    expect(formatWarnings(real)).toEqual([
-      arbitration,
-      expect.stringContaining('new installation'),
-      expect.stringContaining('Adding hosts'),
-    ]);
-    expect(formatWarnings({ ...real, isDemo: true })).toEqual([arbitration]);
+    expect(listApprovalWarnings(real)).toEqual([arbitration, expect.stringContaining('new installation')]);
+    expect(listApprovalWarnings({ ...real, isDemo: true })).toEqual([arbitration]);
+  });
+
+  it('leaves out the advice to add a spare host, which real OCPs get', () => {
+    const real = buildExample('new-hosts-approval').view;
+
+    expect(formatUntestedHosts(real)).toBeDefined();
+    expect(formatUntestedHosts({ ...real, isDemo: true })).toBeUndefined();
   });
 
   it('leaves out the expected duration, which real OCPs get', () => {

@@ -6,10 +6,12 @@ import type { FormModel } from '../../../../src/slack/form/model.ts';
 import { toRequestPreview } from '../../../../src/slack/form/request-spec.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
 import { buildModal, buildSections } from '../../../../src/slack/text/blocks.ts';
+import type { RequestView } from '../../../../src/slack/text/view-context.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { renderConfirmation } from '../../../../src/slack/views/modals/confirmation.ts';
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clusters.ts';
+import { buildExample } from '../../../support/views/example-requests.ts';
 import { buildForm } from '../../../support/views/forms.ts';
 
 const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
@@ -36,18 +38,17 @@ describe('the warnings of the form', () => {
   const ordinary = buildForm([[buildClusterFacts()]], 'sh');
   const emptyTarget = ordinary.takeoverRequirements && { ...ordinary.takeoverRequirements, isOcpEmpty: true };
 
-  // Each form warns that adding hosts to the target is untested. An empty target looks like a new installation.
   it.each<{ situation: string; form: FormModel; topics: string[] }>([
     {
       situation: 'an empty target',
       form: { ...ordinary, takeoverRequirements: emptyTarget },
-      topics: ['new installation', 'Adding hosts'],
+      topics: ['new installation'],
     },
     {
       // The source keeps serving the cluster's address, so the OBProxy itself needs no warning.
       situation: 'an OBProxy that moves after its cluster',
       form: buildForm([[buildClusterFacts({ proxyClusters: ['odp'] })]], 'sh'),
-      topics: ['Adding hosts'],
+      topics: [],
     },
   ])('are the same on the card, in the Approve modal and in Details, for $situation', ({ form, topics }) => {
     const view = toRequestPreview(form);
@@ -58,6 +59,61 @@ describe('the warnings of the form', () => {
     expect(listWarnings(renderCard(view))).toEqual(warnings);
     expect(listWarnings(renderConfirmation('approve', view))).toEqual(warnings);
     expect(listWarnings(formatDetails(view))).toEqual(warnings);
+  });
+
+  it('are none if the target manages other clusters, so the card says that the checks have passed', () => {
+    expect(JSON.stringify(renderCard(toRequestPreview(ordinary)))).toContain('The checks have passed');
+  });
+
+  it.each<{ target: string; form: FormModel; isWarning: boolean; places: string[] }>([
+    {
+      target: 'is empty',
+      form: { ...ordinary, takeoverRequirements: emptyTarget },
+      isWarning: true,
+      places: ['form', 'card', 'dialog', 'details'],
+    },
+    { target: 'manages clusters', form: ordinary, isWarning: false, places: ['form', 'dialog', 'details'] },
+  ])(
+    'leave the advice to add a spare host once in $places if the target $target',
+    ({ form, isWarning, places }) => {
+      const view = toRequestPreview(form);
+      const contents = {
+        form: renderForm(form).view,
+        card: renderCard(view),
+        dialog: renderConfirmation('approve', view),
+        details: formatDetails(view),
+      };
+
+      const mentions = Object.entries(contents).flatMap(([place, content]) =>
+        Array.from(JSON.stringify(content).matchAll(/spare host/g), () => place),
+      );
+
+      expect(mentions).toEqual(places);
+      expect(listWarnings(contents).join().includes('spare host')).toBe(isWarning);
+    },
+  );
+});
+
+describe('a request whose 50 clusters have every kind of warning', () => {
+  const { view } = buildExample('many-warnings-approval', 'large');
+  const oneCluster = buildExample('many-warnings-approval', 'single').view;
+
+  it.each([
+    { place: 'card', render: renderCard },
+    { place: 'Approve dialog', render: (request: RequestView) => renderConfirmation('approve', request) },
+  ])('has as many warnings in its $place as one such cluster has, and all of its facts', ({ render }) => {
+    // The cluster has 15 findings, of which the shared host joins the warning about its retained host. The others are
+    // about two OBProxies, the first backups and the empty target.
+    expect(listWarnings(render(oneCluster))).toHaveLength(15 + 4);
+    expect(listWarnings(render(view))).toHaveLength(15 + 4);
+    expect(JSON.stringify(render(view))).not.toContain('… and');
+  });
+
+  it('names every offline host and every cluster that shares a host in Details', () => {
+    const details = formatDetails(view).join('\n');
+
+    expect(details.match(/is offline/g)).toHaveLength(50);
+    expect(details.match(/shares a host with/g)).toHaveLength(50);
   });
 });
 

@@ -1,0 +1,63 @@
+/** The selected clusters that were left out of a request. */
+
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { ExcludedCluster, RequestSpec } from '../../domain/events/events.ts';
+import type { FailureCause } from '../../domain/failure/failure-cause.ts';
+import { groupBy } from '../../lib/grouping.ts';
+import { formatFailure, formatFailureSummary } from './failures.ts';
+import { joinItems } from './lists.ts';
+import { formatCode } from './mrkdwn.ts';
+
+type SkippedClusters = Pick<RequestSpec, 'excluded'>;
+
+const SHORT_REASONS: Partial<Record<FailureCause['code'], string>> = {
+  'cluster-stopped': 'stopped',
+  'not-running': 'not running',
+  'precheck-failed': 'failed the precheck',
+  'other-task-running': 'another task is running',
+  'other-task-failed': 'another task has failed',
+  'already-requested': 'in another request',
+  'not-listed': 'no longer listed',
+  'metadata-cluster': 'metadata cluster',
+  'standby-first': 'its standby must move first',
+  'primary-missing': 'needs its primary',
+};
+
+/** Names the skipped clusters on one line, each with a short reason; `undefined` if there are none. */
+export function formatSkippedLine({ excluded }: SkippedClusters): string | undefined {
+  if (excluded.length === 0) return undefined;
+
+  const items = excluded.map((cluster) => `${formatName(cluster, excluded)} (${formatShortReason(cluster)})`);
+  return `*Skipped:* ${joinItems(items)}. See Details.`;
+}
+
+function formatShortReason(cluster: ExcludedCluster): string {
+  const { cause } = cluster.reason;
+
+  // A primary and its standbys are skipped together, for a reason that may be true of only one of them.
+  const subject = cause !== undefined && 'cluster' in cause ? cause.cluster : undefined;
+  const isOwnReason = subject === undefined || subject === getClusterKey(cluster);
+  return (isOwnReason && cause && SHORT_REASONS[cause.code]) || 'cannot move now';
+}
+
+/** Formats the skipped clusters with the whole reason and its remedy, as one line of mrkdwn per reason. */
+export function formatSkippedClusters({ excluded }: SkippedClusters, maxNames?: number): string[] {
+  // Reasons with the same short summary share a line, even if their details differ.
+  return groupBy(excluded, ({ reason }) => formatFailureSummary(reason) ?? reason).map((group) => {
+    const [{ reason }] = group;
+    const names = joinItems(
+      group.map((cluster) => formatName(cluster, excluded)),
+      maxNames,
+    );
+    const summary = formatFailureSummary(reason);
+    return summary === undefined
+      ? `Skipped: ${names}. ${formatFailure(reason)}`
+      : `Skipped: ${names} (${summary})`;
+  });
+}
+
+/** A name that several skipped clusters share gets its cluster ID. */
+function formatName(cluster: ExcludedCluster, excluded: readonly ExcludedCluster[]): string {
+  const isAmbiguous = excluded.filter(({ name }) => name === cluster.name).length > 1;
+  return formatCode(isAmbiguous ? getClusterKey(cluster) : cluster.name);
+}
