@@ -190,7 +190,7 @@ describe("the thread's final message, which is never edited,", () => {
       const message = findReply(trial, 'event');
       expect(message?.text).toMatch(ASKS_FOR_TAKEOVER);
       expect(toText(message?.blocks)).not.toMatch(ASKS_FOR_TAKEOVER);
-      expect(toText(message?.blocks)).toContain('No monitoring or backups');
+      expect(toText(message?.blocks)).toContain('No monitoring until the takeover');
     }));
 
   it("warns about a handed-off cluster's retained host, even while the target is down", () =>

@@ -1,6 +1,7 @@
 /** Makes a thread match its plan. Each message is posted before the cursor records it, so a crash loses none. */
 
 import type { Cursor } from '../../ports/storage.ts';
+import { buildSection } from '../text/blocks.ts';
 import { formatChecklistReference } from '../text/follow-ups.ts';
 import { formatClosedAlert } from '../views/thread/alerts.ts';
 import type { Reply } from '../views/thread/reply.ts';
@@ -42,8 +43,11 @@ async function appendChecklistLink(thread: Thread, reply: Reply): Promise<Reply>
   const checklistTs = thread.getCursor().messages?.checklist;
   if (!reply.linksToChecklist || checklistTs === undefined) return reply;
 
-  const url = await thread.fetchLink(checklistTs);
-  return { ...reply, text: `${reply.text}\n${formatChecklistReference(url)}` };
+  const reference = formatChecklistReference(await thread.fetchLink(checklistTs));
+  const text = `${reply.text}\n${reference}`;
+  return reply.blocks
+    ? { ...reply, text, blocks: [...reply.blocks, buildSection(reference)] }
+    : { ...reply, text };
 }
 
 /** Edits a message, or posts it if it is new, deleted or locked. */

@@ -10,11 +10,17 @@ import { encodeButtonValue, toCardActionId } from '../../ids.ts';
 import { formatActionLabel } from '../../text/actions.ts';
 import { buildButton, buildButtonRow, buildSections, formatLink } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
-import { formatFollowUpItems, getFollowUpIcon } from '../../text/follow-ups.ts';
+import {
+  formatChecklistReference,
+  formatFollowUpItems,
+  getFollowUpIcon,
+  needsChecklist,
+} from '../../text/follow-ups.ts';
 import { formatFollowUpState } from '../../text/headline.ts';
-import { formatMoveOutSteps } from '../../text/move-out.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { formatManualOwner } from '../../text/next-step.ts';
+import { listCardTasks, listFollowUpWarnings } from '../../text/remaining-work.ts';
+import { formatWarning } from '../../text/warning.ts';
 import type { ListedRequest } from './request-list.ts';
 
 /** Further requests have their button only on their cards, because Slack limits the number of blocks. */
@@ -57,7 +63,16 @@ function formatEntry(request: ListedRequest): string[] {
   return compact([
     heading.join(' '),
     formatManualOwner(listMisplacedClusters(status), request),
-    ...(status.moveOutResult?.isAsApproved ? formatMoveOutSteps(request) : formatFollowUpItems(request)),
+    ...(status.moveOutResult?.isAsApproved ? formatMoveOutWork(request) : formatFollowUpItems(request)),
+  ]);
+}
+
+/** Says what is left to do after a move-out that went as approved, in the words of its card. */
+function formatMoveOutWork(request: ListedRequest): string[] {
+  return compact([
+    ...listCardTasks(request).map((task) => `☐ ${task}`),
+    needsChecklist(request.status) && formatChecklistReference(),
+    ...listFollowUpWarnings(request).map(formatWarning),
   ]);
 }
 
