@@ -24,6 +24,7 @@ import { formatProxyProcedure } from '../../src/slack/views/thread/proxy-procedu
 import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
 import {
   formatChecklist,
+  formatFinalMessage,
   formatOperatorMentions,
   formatPublishFailure,
 } from '../../src/slack/views/thread/timeline.ts';
@@ -161,6 +162,8 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     'the checklist of a pair that was handed off after a failed clock check': renderReply(
       formatChecklist(buildExample('handed-off-after-clock-check', 'pair').view),
     ),
+    'the checklist of a batch': renderReply(formatChecklist(buildExample('retirement-completed').view)),
+    'the final reply of a batch': renderReply(formatFinalMessage(buildExample('retirement-completed').view)),
     'publishing failed': formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text,
     'credential file': formatCredentialComment(spec, 'payments:1001', '(How to import it.)'),
     'credential files of several clusters': formatCredentialThreadIntro('hz', 5),

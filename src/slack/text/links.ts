@@ -27,8 +27,12 @@ export function formatTaskLink(
   return formatLink(url && `${url}/task/${id}`, `task ${id} in OCP ${ocp}`);
 }
 
-/** Names all of these hosts, each with its address if the name identifies one host of these clusters. */
-export function formatHosts(names: readonly string[], clusterSpecs: readonly ClusterSpec[] = []): string {
+/** Names hosts, by default all, each with its address if the name identifies one host of these clusters. */
+export function formatHosts(
+  names: readonly string[],
+  clusterSpecs: readonly ClusterSpec[] = [],
+  maxNames = names.length,
+): string {
   const hosts = clusterSpecs.flatMap(listSpecHosts);
   const items = names.map((name) => {
     const [address, ...otherAddresses] = uniq(
@@ -37,5 +41,5 @@ export function formatHosts(names: readonly string[], clusterSpecs: readonly Clu
     if (address === undefined || address === name || otherAddresses.length > 0) return formatCode(name);
     return `${formatCode(name)} (${escapeText(address, 60)})`;
   });
-  return joinItems(items, items.length);
+  return joinItems(items, maxNames);
 }

@@ -6,12 +6,7 @@ import {
 } from '../../text/blocks.ts';
 import { truncateFallback } from '../../text/mrkdwn.ts';
 import { renderAlertButtons } from '../card/buttons.ts';
-import type { Reply } from './reply.ts';
-
-/** Follows the count of the lines that do not fit in a message about the request with this ID. */
-export function formatSummaryHint(requestId: string): string {
-  return `. Run \`/moveout history ${requestId}\` for all.`;
-}
+import { formatSummaryHint, type Reply } from './reply.ts';
 
 /** Renders a reply as a message: its text and, for an alert, its buttons. */
 export function renderReply(reply: Reply): MessageContent {

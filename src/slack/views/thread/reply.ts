@@ -31,3 +31,8 @@ export type ReplyTopic =
   | { readonly kind: 'all-clear'; readonly migrationIndexes: readonly number[] }
   | { readonly kind: 'proxy-procedure' | 'proxy-move-out' | 'proxy-withdrawal' }
   | { readonly kind: 'pause' | 'unapproved-result' | 'progress' | 'checklist' | 'daily-reminder' };
+
+/** Follows the count of the lines that do not fit in a reply about the request with this ID. */
+export function formatSummaryHint(requestId: string): string {
+  return `. Run \`/moveout history ${requestId}\` for all.`;
+}
