@@ -2,19 +2,28 @@
 import { describe, expect, it } from 'vitest';
 import { parseMessageBlocks, parseView } from '../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../src/simulators/slack/errors.ts';
-import { LIMITS } from '../../src/simulators/slack/limits.ts';
+import { countCodePoints, LIMITS } from '../../src/simulators/slack/limits.ts';
 import { filterObjects } from '../../src/simulators/slack/shared/json.ts';
+import type { Json } from '../../src/simulators/slack/shared/protocol.ts';
+import { flattenBlocks } from '../support/slack/block-text.ts';
 import { GALLERY } from './index.ts';
 import { formatSample, isFoldable, type Sample, toPayload } from './sample.ts';
+
+/** Slack documents no limit for all blocks of a message together. `MAX_MESSAGE_SECTIONS` has the source of this one. */
+const MAX_BLOCK_TEXT = 11_000;
+
+const countBlockText = (blocks: Json) => countCodePoints(flattenBlocks(filterObjects(blocks)));
 
 /** Lists what Slack would reject in a sample, and any value that was formatted by mistake, such as `undefined`. */
 function listSlackViolations(sample: Sample): string[] {
   const payload = toPayload(sample);
   const { type, text = '', blocks = [] } = payload;
+  const isMessage = type !== 'modal' && type !== 'home';
   const result = type === 'modal' || type === 'home' ? parseView(payload, type) : parseMessageBlocks(blocks);
   return [
     ...(result instanceof SlackApiError ? [JSON.stringify(result)] : []),
     ...(Buffer.byteLength(String(text)) > LIMITS.message.updateTextBytes ? ['the text is too long'] : []),
+    ...(isMessage && countBlockText(blocks) > MAX_BLOCK_TEXT ? ['the blocks are too long'] : []),
     ...(formatSample(sample).match(/\bundefined\b|\bNaN\b|\[object Object\]|Invalid DateTime/g) ?? []),
   ].map((violation) => `${sample.name}: ${violation}`);
 }

@@ -12,6 +12,7 @@ import {
   buildSection,
   buildSections,
   formatLink,
+  getTotalLength,
   type MessageContent,
 } from '../../text/blocks.ts';
 import { formatClusterPhase, formatFactLines } from '../../text/facts.ts';
@@ -28,7 +29,7 @@ export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and 
 
 /** Renders a bold title and these entries, or nothing if there are none. */
 function renderTitledList(title: string, entries: readonly string[]): KnownBlock[] {
-  return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks: 5 });
+  return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks: 1 });
 }
 
 /** Renders the response to a cluster name that several open requests match. */
@@ -74,6 +75,8 @@ function formatQueriedClusters({ spec, status }: ListedRequest, query: string): 
 }
 
 const MAX_REQUESTS_WITH_BUTTONS = 10;
+/** Leaves room in the message for the buttons, and for a section that lists the other requests. */
+const MAX_ENTRIES_LENGTH = 5_000;
 
 /** Renders the response to an action that was typed as a command: the open requests with their buttons. */
 export function renderRequestControls(requests: readonly ListedRequest[]): MessageContent {
@@ -81,15 +84,20 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
     return buildMessage('Moveout found no open requests. To select clusters for a new one, run `/moveout`.');
   }
 
-  // Each row needs its own block ID, because Slack rejects duplicates.
   const sorted = sortByUrgency(requests);
+  const entries = sorted.slice(0, MAX_REQUESTS_WITH_BUTTONS).map(formatListEntry);
+  const shownCount = entries.filter(
+    (_, index) => index === 0 || getTotalLength(entries.slice(0, index + 1)) <= MAX_ENTRIES_LENGTH,
+  ).length;
+
+  // Each row needs its own block ID, because Slack rejects duplicates.
   const controls = sorted
-    .slice(0, MAX_REQUESTS_WITH_BUTTONS)
+    .slice(0, shownCount)
     .flatMap((request, index) => [
       ...buildSections([formatListEntry(request)], { maxBlocks: 3 }),
       { ...renderCardButtons(request.status, true), block_id: `request.${index}` },
     ]);
-  const others = sorted.slice(MAX_REQUESTS_WITH_BUTTONS).map((request) => formatListLine(request));
+  const others = sorted.slice(shownCount).map((request) => formatListLine(request));
 
   const text = "This command changed nothing. Use a request's buttons or its ⋯ menu.";
   return {
