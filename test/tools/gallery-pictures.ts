@@ -9,7 +9,7 @@ import { type SlackSimulatorHarness, startSlackHarness } from '../support/slack/
 
 const WIDTHS = { phone: 390, desktop: 1_100 };
 /** Tall enough that no sample scrolls. */
-const HEIGHT = 3_000;
+const HEIGHT = 5_000;
 const USER = 'U0ADA';
 
 /** A sample on the page. `close` is set if it would cover the next one. */

@@ -34,7 +34,7 @@ export function listCardTasks(view: RequestView): string[] {
   );
 }
 
-/** Names every open follow-up with its condition, without bullets. */
+/** Names every open follow-up with its condition, without bullets. Without a checklist, an OBProxy keeps its steps. */
 export function listBriefTasks({ status }: RequestView): string[] {
   return groupBriefs(status.followUps, status).flatMap((group) => formatBriefs(group, status));
 }

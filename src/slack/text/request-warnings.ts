@@ -9,7 +9,7 @@ import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { describeFirstBackups } from './backups.ts';
 import { describeFindings, listFindings, type WarningLimits } from './findings.ts';
-import { describeHosts, listRequestHosts } from './hosts.ts';
+import { formatHostPhrases, listRequestHosts } from './hosts.ts';
 import { formatCount, formatNames, formatProxies, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
 import { compact, formatCode } from './mrkdwn.ts';
 import { formatDeploymentWarning } from './next-step.ts';
@@ -20,7 +20,7 @@ import type { Warning } from './warning.ts';
 /** The warning for a start time that may be outside the configured off-peak hours. */
 export const OFF_PEAK_WARNING = 'This migration may run outside off-peak hours.';
 
-/** Leaves a card room for its facts, and keeps it below Slack's 50 blocks. */
+/** Longer warnings would crowd out a card's facts, and could need more than Slack's 50 blocks. */
 const CARD_LIMITS: WarningLimits = { maxLength: 2_500, maxNames: 5 };
 /** The requester has no Details yet, so the form groups its warnings only if they come near its size limit. */
 const FORM_LIMITS: WarningLimits = {
@@ -39,7 +39,7 @@ export function listApprovalWarnings(view: RequestView, limits = CARD_LIMITS): W
     describeRetainedHosts(view, limits.maxNames),
     ...describeFindings(findings, spec, limits),
     describeUnknownProxies(spec),
-    ...listProxyWarnings(spec, limits.maxNames),
+    ...listProxyApprovalWarnings(spec, limits.maxNames),
     describeFirstBackups(spec),
     mayMissOffPeak(spec.start, spec.hours?.offPeak) && (`*${OFF_PEAK_WARNING}*` as const),
     describeNewInstallation(view),
@@ -66,7 +66,7 @@ function describeRetainedHosts(view: RequestView, maxNames: number): Warning | u
   const hosts = listRequestHosts(spec, 'retainedHosts');
   if (hosts.length === 0) return undefined;
 
-  const { subject, clusters } = describeHosts(view, hosts, maxNames);
+  const { subject, clusters } = formatHostPhrases(view, hosts, maxNames);
   const sentences = compact([
     spec.target !== undefined &&
       `The takeover may fail on ${selectPlural(hosts.length, 'it', 'them')}, and leave ${clusters} unmanaged.`,
@@ -104,7 +104,7 @@ function describeUnknownProxies({ migrations, keepClusterInfo }: RequestSpec): W
 }
 
 /** Warns about the OBProxies that also serve a metadata cluster, or another cluster outside the request. */
-export function listProxyWarnings(spec: RequestSpec, maxNames = MAX_LIST_LENGTH): Warning[] {
+export function listProxyApprovalWarnings(spec: RequestSpec, maxNames = MAX_LIST_LENGTH): Warning[] {
   return compact([
     describeMetadataRisk(spec.source, spec.proxies ?? []),
     describeSharedProxies(spec, maxNames),

@@ -40,7 +40,7 @@ function formatShortReason(cluster: ExcludedCluster): string {
   return (isOwnReason && cause && SHORT_REASONS[cause.code]) || 'cannot move now';
 }
 
-/** Formats the skipped clusters with the whole reason and its remedy, as one line of mrkdwn per reason. */
+/** Formats the skipped clusters as one line of mrkdwn per reason, with its remedy if it needs one. */
 export function formatSkippedClusters({ excluded }: SkippedClusters, maxNames?: number): string[] {
   // Reasons with the same short summary share a line, even if their details differ.
   return groupBy(excluded, ({ reason }) => formatFailureSummary(reason) ?? reason).map((group) => {

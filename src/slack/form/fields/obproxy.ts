@@ -13,7 +13,7 @@ import { buildButton, buildContextBlock, buildSection, buildSections } from '../
 import { formatProxyOrders } from '../../text/facts.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatCount, formatNames, formatProxies } from '../../text/lists.ts';
-import { listProxyWarnings } from '../../text/request-warnings.ts';
+import { listProxyApprovalWarnings } from '../../text/request-warnings.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import { formatWarning } from '../../text/warning.ts';
 import {
@@ -34,7 +34,7 @@ export const OBPROXY_FIELD: FormField = {
   isVisible: (form) => listFormProxies(form).length > 0,
   render: (form) => {
     const { spec } = toRequestPreview(form);
-    const lines = [...formatProxyOrders(spec), ...listProxyWarnings(spec).map(formatWarning)];
+    const lines = [...formatProxyOrders(spec), ...listProxyApprovalWarnings(spec).map(formatWarning)];
     return [
       ...buildSections(lines, { maxBlocks: 4 }),
       ...renderManualTakeoverWarning(spec),

@@ -25,7 +25,7 @@ export interface Layout {
 /**
  * Renders everything above the buttons.
  *
- * @param maxLength How many characters fit. If the text is longer, only the facts are shortened.
+ * @param maxLength How many characters fit. The facts get what the other parts leave.
  */
 export function renderLayout(headline: string, layout: Layout, maxLength = MAX_MESSAGE_LENGTH): KnownBlock[] {
   const { subtitle, fields = [], tasks = [], hasChecklist = false } = layout;

@@ -86,9 +86,10 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
 
   const sorted = sortByUrgency(requests);
   const entries = sorted.slice(0, MAX_REQUESTS_WITH_BUTTONS).map(formatListEntry);
-  const shownCount = entries.filter(
-    (_, index) => index === 0 || getTotalLength(entries.slice(0, index + 1)) <= MAX_ENTRIES_LENGTH,
-  ).length;
+  const fitting = entries.filter(
+    (_, index) => getTotalLength(entries.slice(0, index + 1)) <= MAX_ENTRIES_LENGTH,
+  );
+  const shownCount = Math.max(1, fitting.length);
 
   // Each row needs its own block ID, because Slack rejects duplicates.
   const controls = sorted

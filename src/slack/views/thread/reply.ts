@@ -5,12 +5,15 @@ import type { RequestView } from '../../text/view-context.ts';
 export interface Reply {
   /** In mrkdwn. */
   readonly text: string;
-  /** Shows `text` in a layout of its own. Without them, it is packed into as few sections as possible. */
+  /**
+   * Shows `text` in a layout of its own, so whoever changes one must change both. Without them, the text is packed into as
+   * few sections as possible.
+   */
   readonly blocks?: readonly KnownBlock[];
   /** The text of its notification, without markup. Defaults to `text`. */
   readonly notification?: string;
   readonly topic?: ReplyTopic;
-  /** The ID of the request whose summary has whatever does not fit in the reply. */
+  /** The ID of the request whose summary has whatever does not fit in the packed text. */
   readonly summaryId?: string;
   /** Whether it ends with a link to the checklist, if the thread has one. */
   readonly linksToChecklist?: boolean;
