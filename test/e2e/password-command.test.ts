@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fillRequestForm, selectClusters, startAppHarness, waitForForm } from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import { skipWithout } from '../support/system/system-features.ts';
 
@@ -44,7 +44,10 @@ describe('the password command', () => {
     await form.submit();
     const card = await waitForCardAction(ada, 'approve', 'payments');
     expect((await app.getStatus(card)).clusters).toMatchObject([{ key: 'payments:1001' }]);
-    expect(getMessageText(card)).toMatch(/loyalty.*code 3/);
+    expect(getMessageText(card)).toMatch(/Skipped: loyalty/);
+    const details = await openCardModal(ada, card, 'details');
+    expect(details.text()).toMatch(/loyalty.*code 3/);
+    await details.close();
 
     await clickCardAction(grace, card, 'approve');
     await waitForCardAction(ada, 'summary', card);

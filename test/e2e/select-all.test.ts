@@ -64,8 +64,8 @@ describe('the selection of clusters', () => {
       'billing:1010',
       'logistics:1005',
       'payments:1001',
-      'orders:1002',
       'orders:1003',
+      'orders:1002',
     ]);
   });
 

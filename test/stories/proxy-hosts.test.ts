@@ -78,7 +78,7 @@ it('points to step 5 after a cancellation, and keeps the host if that cluster is
   runTrial(SINGLE_OCP, async (trial) => {
     await pauseAfterCoupons(trial);
     await trial.decide('cancel');
-    expect(trial.readCard()).toContain('Step 5 says what to do if logistics will stay in OCP hz.');
+    expect(trial.readCard()).toMatch(/Step 5 .*says what to do if logistics will stay in OCP hz/);
 
     await takeOverProxy(trial, 'sh');
     await confirmProxy(trial);

@@ -7,7 +7,6 @@ import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import { isRoutine } from '../../domain/follow-up/follow-up-rules.ts';
 import { isAboutProxy, listAffectedProxies } from '../../domain/status/proxy-status.ts';
 import {
-  isUnmanaged,
   listAffectedClusters,
   listPlacementFollowUps,
   type RequestStatus,
@@ -56,6 +55,15 @@ function isHandOffInSource(followUp: FollowUp, status: RequestStatus): boolean {
   return followUp.kind === 'hand-off' && listPlacementFollowUps(status).includes(followUp);
 }
 
+/** Lists the follow-ups of the clusters that need a takeover, even if an unreadable OCP hides where they are. */
+function listTakeovers({ followUps }: RequestStatus): FollowUp[] {
+  return followUps.filter(({ kind, awaitsTakeover }) => kind === 'unmanaged' || awaitsTakeover);
+}
+
+function isBeforeTakeover(followUp: FollowUp, status: RequestStatus): boolean {
+  return listTakeovers(status).some(({ cluster }) => cluster === followUp.cluster);
+}
+
 /** Only the checklist says where an OBProxy's steps are, so without one its task must. */
 function formatProxyTasks(followUps: readonly FollowUp[], status: RequestStatus): string[] {
   const tasks = listProxyTasks(listAffectedProxies(status, followUps), status);
@@ -67,7 +75,7 @@ function formatBriefs(group: FollowUpGroup, status: RequestStatus): string[] {
   if (first.kind === 'obproxy-move') return formatProxyTasks(group, status);
 
   const names = formatBriefNames(group, status);
-  const awaitsTakeover = listAffectedClusters(status, group).some(isUnmanaged);
+  const awaitsTakeover = group.some((followUp) => isBeforeTakeover(followUp, status));
   const briefs: Readonly<Record<typeof first.kind, string>> = {
     'managed-twice': `Leave ${names} in only one OCP.`,
     unmanaged: `Take over ${names}${status.moveOutResult?.isAsApproved ? ' in the new OCP' : ''}.`,
@@ -138,7 +146,7 @@ export function listFollowUpWarnings(view: RequestView): Warning[] {
 }
 
 function describeMissingMonitoring(status: RequestStatus): Warning | undefined {
-  const unmanaged = status.followUps.filter(({ kind }) => kind === 'unmanaged');
+  const unmanaged = listTakeovers(status);
   if (unmanaged.length === 0) return undefined;
 
   const hadBackups = listAffectedClusters(status, unmanaged).some(({ strategies }) => strategies.length > 0);
@@ -149,10 +157,10 @@ function describeMissingMonitoring(status: RequestStatus): Warning | undefined {
 function describeMissingBackups(status: RequestStatus): Warning[] {
   const describe = (kind: FollowUpKind, state: string): Warning | undefined => {
     const followUps = status.followUps.filter(
-      (followUp) => followUp.kind === kind && !listAffectedClusters(status, [followUp]).some(isUnmanaged),
+      (followUp) => followUp.kind === kind && !isBeforeTakeover(followUp, status),
     );
     if (followUps.length === 0) return undefined;
-    return `*Backups${formatSubset(followUps, status)} ${state}.* The thread has the previous settings.`;
+    return `*Backups${formatSubset(followUps, status)} ${state}.* The request's summary has the previous settings.`;
   };
 
   return compact([

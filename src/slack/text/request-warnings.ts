@@ -20,17 +20,32 @@ import type { Warning } from './warning.ts';
 /** The warning for a start time that may be outside the configured off-peak hours. */
 export const OFF_PEAK_WARNING = 'This migration may run outside off-peak hours.';
 
-/** Longer warnings would crowd out a card's facts, and could need more than Slack's 50 blocks. */
-const CARD_LIMITS: WarningLimits = { maxLength: 2_500, maxNames: 5 };
-/** The requester has no Details yet, so the form groups its warnings only if they come near its size limit. */
-const FORM_LIMITS: WarningLimits = {
-  maxLength: 40_000,
-  maxNames: MAX_LIST_LENGTH,
-  namesHint: 'To see the names, select fewer clusters.',
-};
+/** Slack allows a message 50 blocks, and a modal 100. Each place needs some of its room for the facts. */
+const LIMITS = {
+  card: { maxLength: 4_000, maxCount: 30, maxNames: 5, namesHint: 'See Details.' },
+  dialog: {
+    maxLength: 30_000,
+    maxCount: 70,
+    maxNames: MAX_LIST_LENGTH,
+    namesHint: "See Details in the card's ⋯ menu.",
+  },
+  details: {
+    maxLength: 40_000,
+    maxCount: Number.POSITIVE_INFINITY,
+    maxNames: Number.POSITIVE_INFINITY,
+    namesHint: 'There are too many to name here.',
+  },
+  form: {
+    maxLength: 40_000,
+    maxCount: Number.POSITIVE_INFINITY,
+    maxNames: MAX_LIST_LENGTH,
+    namesHint: 'To see the names, select fewer clusters.',
+  },
+} as const satisfies Record<string, WarningLimits>;
 
-/** Lists all warnings about a request, by default for its card and its Approve dialog. */
-export function listApprovalWarnings(view: RequestView, limits = CARD_LIMITS): Warning[] {
+/** Lists all warnings about a request, in as much detail as `place` has room for. */
+export function listApprovalWarnings(view: RequestView, place: 'card' | 'dialog' | 'details'): Warning[] {
+  const limits = LIMITS[place];
   const { spec } = view;
 
   // A shared host is retained, so the warning about the retained hosts covers it.
@@ -53,7 +68,7 @@ export function listFormWarnings(view: RequestView): Warning[] {
   // This names no host, because the requester can still choose which offline hosts stay.
   const takeoverRisk: Warning = `*The takeover may fail on a host that stays in OCP ${spec.source}*, and leave its cluster unmanaged.`;
   return compact([
-    ...describeFindings(listFindings(spec), spec, FORM_LIMITS),
+    ...describeFindings(listFindings(spec), spec, LIMITS.form),
     spec.target !== undefined && listRequestHosts(spec, 'retainedHosts').length > 0 && takeoverRisk,
     describeUnknownProxies(spec),
     describeNewInstallation(view),
@@ -105,10 +120,8 @@ function describeUnknownProxies({ migrations, keepClusterInfo }: RequestSpec): W
 
 /** Warns about the OBProxies that also serve a metadata cluster, or another cluster outside the request. */
 export function listProxyApprovalWarnings(spec: RequestSpec, maxNames = MAX_LIST_LENGTH): Warning[] {
-  return compact([
-    describeMetadataRisk(spec.source, spec.proxies ?? []),
-    describeSharedProxies(spec, maxNames),
-  ]);
+  const inSource = (spec.proxies ?? []).filter(({ hasLeft }) => !hasLeft);
+  return compact([describeMetadataRisk(spec.source, inSource), describeSharedProxies(spec, maxNames)]);
 }
 
 function describeSharedProxies(

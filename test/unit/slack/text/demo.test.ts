@@ -21,8 +21,11 @@ describe('the demo', () => {
     const real: RequestView = { ...view, spec: { ...view.spec, isTargetEmpty: true, migrations } };
 
     const arbitration = expect.stringContaining('arbitration');
-    expect(listApprovalWarnings(real)).toEqual([arbitration, expect.stringContaining('new installation')]);
-    expect(listApprovalWarnings({ ...real, isDemo: true })).toEqual([arbitration]);
+    expect(listApprovalWarnings(real, 'card')).toEqual([
+      arbitration,
+      expect.stringContaining('new installation'),
+    ]);
+    expect(listApprovalWarnings({ ...real, isDemo: true }, 'card')).toEqual([arbitration]);
   });
 
   it('leaves out the advice to add a spare host, which real OCPs get', () => {

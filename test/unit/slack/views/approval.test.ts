@@ -1,5 +1,6 @@
 /** Approvers see what the requester saw. Each form migrates clusters to OCP sh, which does not have their hosts yet. */
 import { describe, expect, it } from 'vitest';
+import type { ClusterWarning } from '../../../../src/domain/cluster/warning.ts';
 import { parseView } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../../../src/simulators/slack/errors.ts';
 import type { FormModel } from '../../../../src/slack/form/model.ts';
@@ -96,24 +97,73 @@ describe('the warnings of the form', () => {
 
 describe('a request whose 50 clusters have every kind of warning', () => {
   const { view } = buildExample('many-warnings-approval', 'large');
-  const oneCluster = buildExample('many-warnings-approval', 'single').view;
+  const ADVICE_OF_EACH_KIND = [
+    'Do not deploy another cluster',
+    'not in this request',
+    'leave it out',
+    'is its metadata cluster',
+    'or the move-out will fail',
+    'if back online',
+    'Start each stopped one',
+    'move it out of that OCP first',
+    'cannot read an earlier request',
+    'Under Arbitration Service',
+    'has a primary tenant',
+    'Write down the strategy',
+    'Have that key ready',
+    'connect by service name',
+    'cannot be fully checked',
+    'needs an SSH credential',
+    'Do not move the OBProxy out',
+    'takeover must wait',
+    'Back Up Now',
+    'new installation',
+  ];
 
   it.each([
     { place: 'card', render: renderCard },
     { place: 'Approve dialog', render: (request: RequestView) => renderConfirmation('approve', request) },
-  ])('has as many warnings in its $place as one such cluster has, and all of its facts', ({ render }) => {
-    // The cluster has 15 findings, of which the shared host joins the warning about its retained host. The others are
-    // about two OBProxies, the first backups and the empty target.
-    expect(listWarnings(render(oneCluster))).toHaveLength(15 + 4);
-    expect(listWarnings(render(view))).toHaveLength(15 + 4);
-    expect(JSON.stringify(render(view))).not.toContain('… and');
+    {
+      place: 'Details',
+      render: (request: RequestView) => buildSections(formatDetails(request), { maxBlocks: 40 }),
+    },
+  ])('loses no kind of warning and no fact in its $place', ({ render }) => {
+    const text = JSON.stringify(render(view));
+
+    expect(ADVICE_OF_EACH_KIND.filter((advice) => !text.includes(advice))).toEqual([]);
+    expect(text).not.toContain('… and');
+  });
+});
+
+describe('a request with 50 offline hosts and two suspected metadata clusters', () => {
+  const { spec } = buildExample('awaiting-approval', 'large').view;
+  const migrations = spec.migrations.flat().map((cluster, index) => {
+    const offline: ClusterWarning = {
+      code: 'hosts-offline',
+      ocp: 'hz',
+      hosts: [`host-${index}`],
+      canSkip: true,
+    };
+    const suspected = { code: 'suspected-metadata', ocp: 'hz', tenant: `meta_${index}` } as const;
+    return [{ ...cluster, warnings: [offline, ...(index < 2 ? [suspected] : [])] }];
+  });
+  const { view } = buildExample('awaiting-approval', 'large', { migrations });
+
+  it('has only the longer kind grouped on its card', () => {
+    expect(listWarnings(renderCard(view))).toEqual([
+      expect.stringMatching(/50 clusters.*Details/),
+      expect.stringContaining('meta_0'),
+      expect.stringContaining('meta_1'),
+    ]);
   });
 
-  it('names every offline host and every cluster that shares a host in Details', () => {
-    const details = formatDetails(view).join('\n');
-
-    expect(details.match(/is offline/g)).toHaveLength(50);
-    expect(details.match(/shares a host with/g)).toHaveLength(50);
+  it('names every host in the Approve dialog and in Details', () => {
+    expect(JSON.stringify(renderConfirmation('approve', view)).match(/host-\d+/g)).toHaveLength(50);
+    expect(
+      formatDetails(view)
+        .join()
+        .match(/host-\d+/g),
+    ).toHaveLength(50);
   });
 });
 

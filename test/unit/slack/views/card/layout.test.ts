@@ -97,6 +97,15 @@ describe('the task of an OBProxy that may serve a metadata cluster', () => {
   });
 });
 
+describe('a plain move-out whose location is unknown', () => {
+  it('still has its backups set up only after the takeover, and warns that monitoring is off until then', () => {
+    const card = JSON.stringify(renderCard(buildExample('follow-up-location-unknown').view));
+
+    expect(card).toContain('after the takeover');
+    expect(card).toContain('No monitoring until the takeover');
+  });
+});
+
 describe('the progress line of a cluster whose backups are off', () => {
   it.each<{ outcome: string; example: ExampleName; icon: string }>([
     { outcome: 'a plain move-out, which leaves them off', example: 'taken-over-without-backups', icon: '✓' },
