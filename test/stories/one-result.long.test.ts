@@ -189,7 +189,9 @@ describe("the thread's final message, which is never edited,", () => {
 
       const message = findReply(trial, 'event');
       expect(message?.text).toMatch(ASKS_FOR_TAKEOVER);
-      expect(toText(message?.blocks)).not.toMatch(ASKS_FOR_TAKEOVER);
+      // The list of tasks is dated, so it stays true too.
+      const undated = toText(message?.blocks).replace(/^Left to do when the request ended:(\n•.*)+/m, '');
+      expect(undated).not.toMatch(ASKS_FOR_TAKEOVER);
       expect(toText(message?.blocks)).toContain('No monitoring until the takeover');
     }));
 
