@@ -77,7 +77,7 @@ function renderExistingRequest(name: ExampleName) {
 }
 
 function renderRejectedForm(form: FormModel) {
-  const text = formatSubmissionError(toRequestPreview(form));
+  const text = formatSubmissionError(toRequestPreview(form), form.excluded);
   return { view: withNotice(renderForm(form).view, { title: REJECTED_TITLE, text }) };
 }
 

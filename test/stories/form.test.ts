@@ -118,6 +118,26 @@ describe.each([
     );
   });
 
+  it('describes only what is left after a rejection, and reports only the cluster that it has just lost', () => {
+    const [first, second] = [listAddresses('billing:1010'), listAddresses('loyalty:1007')];
+    let rejected = first;
+    const takeOverPreCheck = respondIf(({ body }) => rejected.includes(body.address), rejectCall);
+    const requests = [{ migrations: ['payments', 'billing', 'loyalty'] }] as const;
+
+    return runToOneRequest({ requests, ocp: { takeOverPreCheck } }, async (trial) => {
+      const form = await openFilledForm(trial, 'payments billing loyalty');
+      expect(await trial.submitModal(form)).toContain('billing');
+
+      rejected = second;
+      const notice = await trial.submitModal(form);
+      expect(notice).toContain('loyalty');
+      expect(notice).not.toContain('billing');
+      expect(form.text()).toContain(`adding ${listAddresses('payments:1001').length} hosts`);
+
+      await trial.submitModal(form);
+    });
+  });
+
   it.each([
     ['a rejection', rejectCall],
     ['a web page', () => '<html>'],

@@ -1,14 +1,16 @@
 /** The selected clusters that were left out of a request. */
 
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { ExcludedCluster, RequestSpec } from '../../domain/events/events.ts';
+import type { ExcludedCluster } from '../../domain/events/events.ts';
 import type { FailureCause } from '../../domain/failure/failure-cause.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatFailure, formatFailureSummary } from './failures.ts';
 import { joinItems } from './lists.ts';
 import { formatCode } from './mrkdwn.ts';
 
-type SkippedClusters = Pick<RequestSpec, 'excluded'>;
+interface SkippedClusters {
+  readonly excluded: readonly ExcludedCluster[];
+}
 
 const SHORT_REASONS: Partial<Record<FailureCause['code'], string>> = {
   'cluster-stopped': 'stopped',
