@@ -111,6 +111,21 @@ describe('a command with a name', () => {
       expect(await slack.ask('status orders')).toMatch(new RegExp(`${canceled}.*${open}`));
     }));
 
+  it('gives the result of each cluster that has the name', () =>
+    runTrial({ requests: [{ migrations: ['orders'] }] }, async ({ request, waitMinutes, slack }) => {
+      async function listKeys(command: string): Promise<string[]> {
+        const [result] = JSON.parse(await slack.ask(command));
+        return result.text.text.match(/orders:\d+/g);
+      }
+      expect(await listKeys('status orders')).toEqual(['orders:1002', 'orders:1003']);
+
+      await request();
+      await waitMinutes(15);
+      expect(await listKeys('status orders')).toEqual(['orders:1003', 'orders:1002']);
+      expect(await listKeys('status orders:1002')).toEqual(['orders:1002']);
+      expect(await slack.ask('history orders')).toMatch(/orders:1003.*orders:1002/);
+    }));
+
   it('suggests the command, not the cluster, if the command is mistyped', () =>
     runTrial({}, async ({ openForm }) => {
       const notice = await openForm('stauts payments');

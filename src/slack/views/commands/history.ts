@@ -1,7 +1,7 @@
 /** The response to `/moveout history`. */
 
-import { getClusterKey } from '../../../domain/cluster/cluster.ts';
-import { findClusterByName } from '../../../domain/preflight/cluster-plan.ts';
+import { uniq } from 'es-toolkit';
+import { getClusterKey, matchesClusterName } from '../../../domain/cluster/cluster.ts';
 import { buildSection, type MessageContent } from '../../text/blocks.ts';
 import { compact, escapeText } from '../../text/mrkdwn.ts';
 import { renderCriticalLine } from './open-work.ts';
@@ -13,7 +13,7 @@ import {
   renderHeader,
   renderUnreadableOcps,
 } from './overview.ts';
-import { describeRequest, type ListedRequest } from './request-list.ts';
+import { describeRequest, type ListedRequest, MAX_NAMESAKES } from './request-list.ts';
 
 export const HISTORY_LIMIT: GroupLimit = { entries: 20, characters: 7_500 };
 const MAX_REASON_LENGTH = 100;
@@ -42,8 +42,15 @@ export function renderHistory(
 /** Builds the entry of a finished request: its result, its reason, its end and its requester. */
 export function buildHistoryEntry(request: ListedRequest, clusterName = ''): OverviewEntry {
   const { spec } = request;
-  const cluster = findClusterByName(spec, clusterName);
-  const { headline, byline } = describeRequest(request, cluster && getClusterKey(cluster));
+  const keys = spec.migrations
+    .flat()
+    .filter((cluster) => matchesClusterName(clusterName, cluster))
+    .map(getClusterKey);
+
+  // If there is no room for the result of each cluster with the name, that of the request stands for all.
+  const [firstKey, ...otherKeys] = keys.length > MAX_NAMESAKES ? [] : keys;
+  const { headline, byline } = describeRequest(request, firstKey);
+  const headlines = uniq([headline, ...otherKeys.map((key) => describeRequest(request, key).headline)]);
   const reason = spec.reason !== '' && `Reason: ${escapeText(spec.reason, MAX_REASON_LENGTH)}`;
-  return { line: headline, request, details: compact([reason, byline]) };
+  return { line: headlines.join('\n'), request, details: compact([reason, byline]) };
 }
