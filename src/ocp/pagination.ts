@@ -66,7 +66,7 @@ export async function fetchAllPages<T extends object>(
   return records;
 }
 
-export function createIncompleteListError({ connection }: OcpHttpClient, path: string): OcpError {
+function createIncompleteListError({ connection }: OcpHttpClient, path: string): OcpError {
   const message = `OCP ${connection.name} returned an incomplete list (${path}). Try again.`;
   return new OcpError({ message, ocp: connection.name }, { outcome: 'unknown' });
 }

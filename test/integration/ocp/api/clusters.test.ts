@@ -148,22 +148,26 @@ describe('an incomplete cluster', () => {
       routes: { [HOSTS]: [{ id: 1, services: [SHOP_SERVICE] }] },
       culprit: 'innerIpAddress',
     },
-    {
-      flaw: 'has a server whose host is not listed',
-      routes: {
-        [SERVERS]: [
-          { ip: 'a', hostId: 1 },
-          { ip: 'b', hostId: 2 },
-        ],
-        [HOSTS]: [{ id: 1, innerIpAddress: 'a' }],
-      },
-      culprit: HOSTS,
-    },
   ])('that $flaw is listed, but fetching it fails and names $culprit', async ({ routes, culprit }) => {
     const { ocp } = await connectToStubOcp(routes);
 
     expect(await ocp.listClusters()).toContainEqual(expect.objectContaining({ name: 'shop' }));
     await expect(ocp.fetchCluster(SHOP.id)).rejects.toThrow(culprit);
+  });
+
+  it('that has a server whose host is not listed cannot be fetched, and the error names both', async () => {
+    const { ocp } = await connectToStubOcp({
+      [SERVERS]: [
+        { ip: '10.0.0.1', hostId: 1 },
+        { ip: '10.0.0.2', hostId: 2 },
+      ],
+      [HOSTS]: [{ id: 1, innerIpAddress: '10.0.0.1' }],
+    });
+
+    expect(await ocp.listClusters()).toContainEqual(expect.objectContaining({ name: 'shop' }));
+    const fetching = ocp.fetchCluster(SHOP.id);
+    for (const culprit of ['shop:1001', '10.0.0.2', HOSTS]) await expect(fetching).rejects.toThrow(culprit);
+    await expect(fetching).rejects.not.toThrow('10.0.0.1');
   });
 
   it('may lack its type and its hosts while it moves out, because the task removes them', async () => {
