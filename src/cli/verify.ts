@@ -1,7 +1,7 @@
 /** `moveout verify`: checks a backup, or the stored records even while Moveout is running. `--sign` signs those first. */
 import { readdir, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { type Config, isDatabaseUrl } from '../config/config.ts';
+import { type Config, databaseUrlSchema } from '../config/config.ts';
 import { SetupError } from '../ports/errors.ts';
 import { SAVED_DEMO_PREFIX, VERSION_FILE } from '../ports/storage.ts';
 import { loadAge, reencryptSecrets } from '../secrets/secret-store.ts';
@@ -45,13 +45,14 @@ export function runVerify({ location: givenLocation, isSigning }: VerifyOptions)
 
 /** Throws for a missing path, and for a mistyped database URL, which would otherwise be taken for one. */
 async function classifyLocation(location: string): Promise<'storage' | 'file'> {
-  if (location.startsWith('mysql://') && isDatabaseUrl(location)) return 'storage';
+  const [urlIssue] = databaseUrlSchema.safeParse(location).error?.issues ?? [];
+  if (location.startsWith('mysql://') && urlIssue === undefined) return 'storage';
   const stats = await ignoreErrorCode('ENOENT', stat(location));
   if (stats !== undefined) return stats.isDirectory() ? 'storage' : 'file';
 
   // The location is not quoted, because a password in an invalid URL cannot be found and masked.
   if (/^mysql:|:\/\/|:.*@/i.test(location)) {
-    throw new SetupError('The database URL must look like mysql://user:password@host:2881/moveout.');
+    throw new SetupError(`The database URL ${urlIssue?.message ?? 'must start with mysql:// in lowercase'}.`);
   }
   throw new SetupError(
     `${resolve(location)} does not exist. Name a backup or a data directory, or name none and pass the service's settings with --env.`,

@@ -74,7 +74,7 @@ describe('the moveout command', () => {
 
 describe('a secret that is pasted into the command line', () => {
   const NOT_A_FILE = 'the path of a file';
-  const INVALID_URL = 'The database URL must look like';
+  const INVALID_URL = 'The database URL must be a URL such as';
 
   // Each secret contains "hunter". A usage error repeats only a lowercase word of up to 24 characters. Of anything
   // else, it keeps just the name of a setting or option. `verify` takes a directory or a database URL.
@@ -129,6 +129,16 @@ describe('a secret that is pasted into the command line', () => {
       mistake: 'a database URL with a slash in its password',
       line: 'verify mysql://user:1/hunter@127.0.0.1:1/moveout',
       reason: INVALID_URL,
+    },
+    {
+      mistake: 'a database URL whose database name ends in %',
+      line: 'verify mysql://user:hunter@127.0.0.1:1/moveout%',
+      reason: '% as %25',
+    },
+    {
+      mistake: 'a database URL whose TLS option has lost its quotes',
+      line: 'verify mysql://user:hunter@127.0.0.1:1/moveout?ssl={rejectUnauthorized:true}',
+      reason: 'single quotes',
     },
   ])('is not repeated in the error about $mistake', async ({ line, reason }) => {
     const { code, stdout, stderr } = await runInProcess(line.split(' '));

@@ -233,6 +233,8 @@ describe('the storage', () => {
       mistake: 'is not for MySQL, without a second issue about its options',
       value: 'postgres://db/moveout?x',
     },
+    { mistake: 'has an unescaped % in the password', value: 'mysql://u:hidden%@db/moveout' },
+    { mistake: 'has an unescaped % in the database name', value: 'mysql://u:hidden@db/moveout%' },
     { mistake: 'names no host', value: 'mysql:///moveout' },
     { mistake: 'names no database', value: 'mysql://db/' },
   ])('rejects MOVEOUT_DATABASE_URL if it $mistake', ({ value }) => {
