@@ -60,7 +60,13 @@ export const MARIADB: DatabaseEngine = {
 };
 
 function buildServerArgs(directory: string): string[] {
-  return ['--no-defaults', `--datadir=${join(directory, 'data')}`, `--user=${userInfo().username}`];
+  return [
+    '--no-defaults',
+    `--datadir=${join(directory, 'data')}`,
+    // A server that starts deletes every temporary table in this folder, so it must not share one.
+    `--tmpdir=${directory}`,
+    `--user=${userInfo().username}`,
+  ];
 }
 
 function buildNetworkArgs(directory: string, port: number): string[] {

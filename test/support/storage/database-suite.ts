@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, it } from 'vitest';
+import { beforeAll, describe, it } from 'vitest';
 import { skipMissingProgram } from '../system/missing-program.ts';
 import { type DatabaseEngine, type DatabaseServer, startDatabase } from './database-server.ts';
 
@@ -20,8 +20,9 @@ export function describeDatabase(
     let server: DatabaseServer;
     beforeAll(async () => {
       server = await startDatabase(engine);
+      // Vitest calls this after the tests. A server that has not started has nothing to stop.
+      return () => server.stop();
     });
-    afterAll(() => server.stop());
 
     defineTests(() => server);
   });
