@@ -1,6 +1,6 @@
 /** Links or names the places that a reader is sent to. */
 
-import { uniq } from 'es-toolkit';
+import { intersection, union, uniq } from 'es-toolkit';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
 import { formatLink } from './blocks.ts';
@@ -27,6 +27,12 @@ export function formatTaskLink(
   return formatLink(url && `${url}/task/${id}`, `task ${id} in OCP ${ocp}`);
 }
 
+/** Puts hosts in the order of the request, so that a list that is cut short begins with the same ones in every view. */
+export function sortHostNames(names: readonly string[], clusterSpecs: readonly ClusterSpec[]): string[] {
+  const knownNames = clusterSpecs.flatMap(listSpecHosts).map(({ name }) => name);
+  return union(intersection(knownNames, names), names);
+}
+
 /** Names hosts, by default all, each with its address if the name identifies one host of these clusters. */
 export function formatHosts(
   names: readonly string[],
@@ -34,7 +40,7 @@ export function formatHosts(
   maxNames = names.length,
 ): string {
   const hosts = clusterSpecs.flatMap(listSpecHosts);
-  const items = names.map((name) => {
+  const items = sortHostNames(names, clusterSpecs).map((name) => {
     const [address, ...otherAddresses] = uniq(
       hosts.filter((host) => host.name === name).map((host) => host.address),
     );

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { listDeletedHostNames } from '../../../../src/domain/status/host-result.ts';
 import { buildExampleHost } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { buildClusterSpec, buildClusterWithOwnHost } from '../../../support/domain/requests.ts';
@@ -21,5 +22,17 @@ describe('the hosts after a migration with a target', () => {
       .migrate().status;
 
     expect(hosts).toMatchObject({ deleted: [{ id: 5 }, { id: 11 }], retained: [] });
+  });
+});
+
+describe('the names of the deleted hosts', () => {
+  it('keep the order of the request, which is by zone', () => {
+    const names = ['b1', 'a2', 'a10'];
+    const hostsToDelete = names.map((name, index) => ({ ...buildExampleHost(index + 1), name }));
+    const { request } = buildRequest({ migrations: [[buildClusterSpec({ hostsToDelete })]] })
+      .approve()
+      .migrate();
+
+    expect(request.migrations.flatMap(listDeletedHostNames)).toEqual(names);
   });
 });

@@ -186,7 +186,7 @@ describe('the takeover step', () => {
     expect(listSteps(builder)).toEqual([
       ...PREPARATION_DONE,
       { kind: 'move-out', state: 'done' },
-      { kind: 'host-deletion', state: 'done', hosts: ['payments-a1', 'replica-a1'] },
+      { kind: 'host-deletion', state: 'done', hosts: ['replica-a1', 'payments-a1'] },
       { kind: 'takeover', state: 'current' },
     ]);
   });
