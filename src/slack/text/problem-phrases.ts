@@ -13,7 +13,7 @@ import { formatTime } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import { formatClusters, formatNames, formatTarget } from './lists.ts';
-import { DELETE_WARNING } from './next-step.ts';
+import { DELETE_WARNING, formatRecordRule } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
 /** What a problem is about. All texts are mrkdwn. */
@@ -144,6 +144,6 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
     ifStuck: `If its log shows no progress, contact OCP ${ocpName}'s administrator.`,
     manualTakeover:
       isCritical &&
-      `If neither console lists the cluster at ${waitLimit}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.\n${DELETE_WARNING}`,
+      `If neither console lists the cluster at ${waitLimit}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.${formatRecordRule(view.spec)}\n${DELETE_WARNING}`,
   };
 }

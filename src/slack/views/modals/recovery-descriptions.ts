@@ -15,7 +15,7 @@ import { formatBackupScope } from '../../text/follow-up-names.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../../text/links.ts';
 import { formatClusters, formatSubtaskName, joinItems, selectPlural } from '../../text/lists.ts';
 import { compact, type TextParts } from '../../text/mrkdwn.ts';
-import { DELETE_WARNING, formatSteps, listReleaseSteps } from '../../text/next-step.ts';
+import { DELETE_WARNING, formatRecordRule, formatSteps, listReleaseSteps } from '../../text/next-step.ts';
 import { formatConnectionTest } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 
@@ -165,10 +165,11 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   }
 
   // A cluster that is not known to be unmanaged may still need its move-out.
+  const recordRule = formatRecordRule(view.spec);
   const maybeInSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
   if (maybeInSource.length > 0) {
     steps.push(
-      `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}, click Migrate Cluster there.`,
+      `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}, click Migrate Cluster there.${recordRule}`,
     );
   }
 
@@ -180,7 +181,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
         ? `the OCP that manages ${formatClusters(elsewhere)}`
         : formatOcpLink(target, view);
     steps.push(
-      `If no OCP lists ${formatClusters(sortForTakeover(awaitingTakeover))}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.`,
+      `If no OCP lists ${formatClusters(sortForTakeover(awaitingTakeover))}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.${recordRule}`,
     );
   }
 
