@@ -90,7 +90,7 @@ export const INTERNAL_ERROR_MESSAGE =
 
 /** Answers a click for a request that is not stored. Its card may still ask for that click. */
 export const LOST_REQUEST_MESSAGE =
-  'Nothing was done. Moveout has no record of this request, so its card is out of date. Check in the consoles that each of its clusters is in an OCP, and not only as a Moved Out record, which you must keep. Ask whoever runs Moveout whether its data was restored.';
+  'Nothing was done. Moveout has no record of this request, so its card is out of date. Check in the consoles that an OCP manages each of its clusters. A Moved Out record does not count, and must be kept. Ask whoever runs Moveout whether its data was restored.';
 
 /** Formats a click or submission that the storage refused. `reason` is a sentence from the storage layer. */
 export function formatNotSaved(reason: string): string {

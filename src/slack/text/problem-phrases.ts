@@ -144,6 +144,6 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
     ifStuck: `If its log shows no progress, contact OCP ${ocpName}'s administrator.`,
     manualTakeover:
       isCritical &&
-      `If neither console lists the cluster at ${waitLimit}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.${formatRecordRule(view.spec)}\n${DELETE_WARNING}`,
+      `If neither console lists the cluster at ${waitLimit}${formatRecordRule(view.spec)}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service or that another OCP lists. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.\n${DELETE_WARNING}`,
   };
 }

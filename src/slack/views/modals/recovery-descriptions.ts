@@ -165,11 +165,10 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   }
 
   // A cluster that is not known to be unmanaged may still need its move-out.
-  const recordRule = formatRecordRule(view.spec);
   const maybeInSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
   if (maybeInSource.length > 0) {
     steps.push(
-      `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}, click Migrate Cluster there.${recordRule}`,
+      `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}, click Migrate Cluster there.`,
     );
   }
 
@@ -181,7 +180,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
         ? `the OCP that manages ${formatClusters(elsewhere)}`
         : formatOcpLink(target, view);
     steps.push(
-      `If no OCP lists ${formatClusters(sortForTakeover(awaitingTakeover))}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.${recordRule}`,
+      `If no OCP lists ${formatClusters(sortForTakeover(awaitingTakeover))}${formatRecordRule(view.spec)}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.`,
     );
   }
 

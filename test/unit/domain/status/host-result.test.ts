@@ -26,7 +26,7 @@ describe('the hosts after a migration with a target', () => {
 });
 
 describe('the names of the deleted hosts', () => {
-  it('keep the order of the request, which is by zone', () => {
+  it('keep the order of the request', () => {
     const names = ['b1', 'a2', 'a10'];
     const hostsToDelete = names.map((name, index) => ({ ...buildExampleHost(index + 1), name }));
     const { request } = buildRequest({ migrations: [[buildClusterSpec({ hostsToDelete })]] })
