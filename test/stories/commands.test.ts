@@ -126,6 +126,20 @@ describe('a command with a name', () => {
       expect(await slack.ask('history orders')).toMatch(/orders:1003.*orders:1002/);
     }));
 
+  it("gives a standby's earlier result while a second request for its primary is open", () =>
+    runTrial({ requests, hasSingleOcp: true }, async ({ complete, openForm, decide, getStatus, slack }) => {
+      expect(await complete(await openForm('orders:1003'))).toBeUndefined();
+      const { id: first } = await decide('approve');
+      expect(await complete(await openForm('orders:1002'))).toBeUndefined();
+      const { id: second } = getStatus();
+
+      const response = await slack.ask('status orders');
+      expect(response).toMatch(new RegExp(`orders:1003[^<]*takeover needed.*${first}`));
+      expect(response).toContain(second);
+      expect(await slack.ask('status orders:1002')).not.toContain(first);
+      expect(await slack.ask(`status ${second}`)).not.toContain(first);
+    }));
+
   it('suggests the command, not the cluster, if the command is mistyped', () =>
     runTrial({}, async ({ openForm }) => {
       const notice = await openForm('stauts payments');

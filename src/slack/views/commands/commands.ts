@@ -1,7 +1,8 @@
 /** The responses to the subcommands of `/moveout`. */
 
 import type { KnownBlock } from '@slack/types';
-import { type ClusterSummary, getClusterKey, matchesClusterName } from '../../../domain/cluster/cluster.ts';
+import { uniq } from 'es-toolkit';
+import { type ClusterSummary, getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import { findHeadlineProblem } from '../../../domain/status/severity.ts';
 import { type CheckResult, groupResults } from '../../../lib/diagnostics.ts';
@@ -22,7 +23,13 @@ import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
 import { formatTypoHint, SUBCOMMAND_HELP } from '../../text/usage.ts';
 import { renderCardButtons } from '../card/buttons.ts';
 import { renderCard } from '../card/card.ts';
-import { formatListEntry, formatListLine, type ListedRequest, sortByUrgency } from './request-list.ts';
+import {
+  formatListEntry,
+  formatListLine,
+  type ListedRequest,
+  listKeysByName,
+  sortByUrgency,
+} from './request-list.ts';
 
 /** Precedes every list while stored files cannot be read. */
 export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and follow-ups may be missing below, even for an unmanaged cluster.* Moveout cannot read some of its own files. Ask whoever runs Moveout to run \`/moveout doctor\` in a channel and follow its advice.`;
@@ -32,11 +39,14 @@ function renderTitledList(title: string, entries: readonly string[]): KnownBlock
   return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks: 1 });
 }
 
-/** Renders the response to a cluster name that several open requests match. */
+/** Renders the response to a name that several requests match. A cluster whose migration has ended shows its result. */
 export function renderAmbiguousStatus(query: string, requests: readonly ListedRequest[]): MessageContent {
+  const lines = sortByUrgency(requests).flatMap((request) =>
+    listKeysByName(request.spec, query).map((key) => formatListLine(request, key)),
+  );
   return buildMessage(
     `Run \`/moveout status\` with one of these IDs. Each request includes a cluster named ${formatCode(query)}.`,
-    sortByUrgency(requests).map((request) => formatListLine(request)),
+    uniq(lines),
   );
 }
 
@@ -56,10 +66,7 @@ function formatQueriedClusters({ spec, status }: ListedRequest, query: string): 
   // The card shows the clusters of a request's only migration, and those of the problem in its headline.
   if (migrations.length <= 1) return [];
   const shownIndex = findHeadlineProblem(status)?.migrationIndex;
-  const queriedKeys = migrations
-    .flat()
-    .filter((clusterSpec) => matchesClusterName(query, clusterSpec))
-    .map(getClusterKey);
+  const queriedKeys = listKeysByName(spec, query);
   const omittedClusters = status.clusters.filter(
     ({ key, migrationIndex }) => queriedKeys.includes(key) && migrationIndex !== shownIndex,
   );

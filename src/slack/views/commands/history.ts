@@ -1,7 +1,6 @@
 /** The response to `/moveout history`. */
 
 import { uniq } from 'es-toolkit';
-import { getClusterKey, matchesClusterName } from '../../../domain/cluster/cluster.ts';
 import { buildSection, type MessageContent } from '../../text/blocks.ts';
 import { compact, escapeText } from '../../text/mrkdwn.ts';
 import { renderCriticalLine } from './open-work.ts';
@@ -13,7 +12,7 @@ import {
   renderHeader,
   renderUnreadableOcps,
 } from './overview.ts';
-import { describeRequest, type ListedRequest, MAX_NAMESAKES } from './request-list.ts';
+import { describeRequest, type ListedRequest, listKeysByName, MAX_NAMESAKES } from './request-list.ts';
 
 export const HISTORY_LIMIT: GroupLimit = { entries: 20, characters: 7_500 };
 const MAX_REASON_LENGTH = 100;
@@ -42,10 +41,7 @@ export function renderHistory(
 /** Builds the entry of a finished request: its result, its reason, its end and its requester. */
 export function buildHistoryEntry(request: ListedRequest, clusterName = ''): OverviewEntry {
   const { spec } = request;
-  const keys = spec.migrations
-    .flat()
-    .filter((cluster) => matchesClusterName(clusterName, cluster))
-    .map(getClusterKey);
+  const keys = listKeysByName(spec, clusterName);
 
   // If there is no room for the result of each cluster with the name, that of the request stands for all.
   const [firstKey, ...otherKeys] = keys.length > MAX_NAMESAKES ? [] : keys;
