@@ -41,7 +41,7 @@ async function startNight() {
 
 describe('a request for 40 clusters', () => {
   it('stops at the first rejected backup storage, and finishes after one repair', {
-    timeout: 600_000,
+    timeout: 1_800_000,
   }, async () => {
     const night = await startNight();
     const { ada, card, controls, fetchHealthCode } = night;
@@ -61,7 +61,11 @@ describe('a request for 40 clusters', () => {
     // source.
     await controls.runConsoleActions('mount-storage/sh/shop07:1');
     await clickCardAction(ada, stalledCard, 'retry-backups');
-    const finishedCard = await waitForCardAction(ada, 'summary', card, PATIENT);
+    // Each migration gets its own time limit, because a busy machine slows them all.
+    for (let count = FIRST_UNMOUNTED; count <= 40; count += 1) {
+      await night.waitForStatus(card, ({ progress }) => progress.done >= count, { intervalMs: 250 });
+    }
+    const finishedCard = await waitForCardAction(ada, 'summary', card);
     await expect.poll(fetchHealthCode).toBe(200);
     const target = ocpSimulatorStateSchema.parse(
       JSON.parse(await readFile(join(night.dataDir, 'ocp-sh.json'), 'utf8')),

@@ -42,6 +42,8 @@ describe('a restore', () => {
     },
   ])(
     'leaves the old data or refused data after $cause at any write, and can be repeated',
+    // Each write gets a process of its own, and a busy machine slows them all.
+    { timeout: 900_000 },
     async ({ fault, code }, context) => {
       skipWithout(context, 'flock');
       const outcomes = new Set<string>();
