@@ -13,7 +13,7 @@ import { runTrial, type Trial } from '../support/stories/trial.ts';
 import type { RequestSetup } from '../support/world/scenario.ts';
 import { readTopic } from '../support/world/slack.ts';
 
-const ASKS_FOR_TAKEOVER = /takeover needed|until a manual takeover|Take (\S+ )?over /;
+const ASKS_FOR_TAKEOVER = /takeover needed|awaits a manual takeover|Take (\S+ )?over /;
 const FORBIDS_DELETION = /do not delete/i;
 
 /** Reads everything that describes the newest request, after its next reminder. */

@@ -13,7 +13,7 @@ type Result = 'handed-off' | 'moved-out' | 'migrated';
 
 /** The ways in which the views word each result. */
 const WORDINGS: Readonly<Record<Result, RegExp>> = {
-  'handed-off': /to be finished manually|stopped migrating|until a manual takeover/,
+  'handed-off': /to be finished manually|stopped migrating|awaits? a manual takeover/,
   'moved-out': /moved out/,
   migrated: /migrated/,
 };

@@ -1,9 +1,12 @@
+import { uniqBy } from 'es-toolkit';
 import type { ActionKind } from '../events/events.ts';
 import type { Problem } from './problem.ts';
-import { isWaitingForGroup } from './problem-rules.ts';
+import { isBriefOutage, isWaitingForGroup } from './problem-rules.ts';
+import { findMainProblem } from './severity.ts';
 import {
   type ClusterStatus,
   isUnmanaged,
+  listEndedClusters,
   listMigrationClusters,
   listWaitingClusters,
   type RequestStatus,
@@ -79,4 +82,18 @@ export function describeProblemClusters(
     }
     return mayBeTakenOver && isUnmanaged(cluster) ? { ...cluster, management: { kind: 'unknown' } } : cluster;
   });
+}
+
+/**
+ * Lists the clusters that lack an OCP or backups while their request is held up, for display. A migration that runs as
+ * planned is about to restore both, so its clusters are left out.
+ */
+export function listLackingClusters(status: RequestStatus): ClusterStatus[] {
+  const lastingProblems = status.problems.filter((problem) => !isBriefOutage(problem));
+  const isWaitingForFix = lastingProblems.length > 0 && findMainProblem(status) !== undefined;
+  if (!isWaitingForFix && status.attentionSince === undefined) return [];
+
+  const troubled = lastingProblems.flatMap((problem) => describeProblemClusters(problem, status));
+  const clusters = uniqBy([...troubled, ...listEndedClusters(status)], ({ key }) => key);
+  return clusters.filter(({ lack }) => lack !== undefined);
 }

@@ -173,6 +173,7 @@ export function testThreadScripts(
 /**
  * Reduces a reply to its icons and mentions. The `@operators` are the requester and the approver. `#channel` marks a
  * reply that also appears in the channel. 🚨 is critical, ❌ an error, ⚠️ a warning, ⏸️ a pause, and ✅ an all-clear.
+ * A ⚠️ after the mentions is a line below the headline, about a cluster without an OCP or backups.
  */
 export function describeReply({ text, isBroadcast }: Reply): string {
   const marks = text.match(/^\p{Extended_Pictographic}\S*|(?<=^[^\w\s]+ )(<@\w+> )+/gmu) ?? [];

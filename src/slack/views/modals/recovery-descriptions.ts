@@ -164,7 +164,7 @@ export function describeHandOff(view: RequestView): TextParts {
     `Moveout stops migrating ${names}. You must finish in the OCP consoles:\n${formatSteps(steps)}`,
     DELETE_WARNING,
     awaitingTakeover.length > 0 &&
-      `⚠️ *Monitoring and backups of ${formatClusters(awaitingTakeover)} are off between the move-out and the takeover.*`,
+      `⚠️ *Monitoring and backups of ${formatClusters(awaitingTakeover)} are off from the move-out until you have done these steps.*`,
     formatQueuePause(status),
   ];
 }

@@ -84,7 +84,7 @@ describe('a new alert', () => {
       // because the cluster that was handed off is unmanaged.
       title:
         'announces the pause after a hand-off once no migration is in progress, but not to the user who clicked',
-      script: `start, move-out runs, next migration, moved out by hand => 🚨 @operators #channel
+      script: `start, move-out runs, next migration, moved out by hand => 🚨 @operators ⚠️ #channel
                hand off, unmanaged => nothing
                previous migration, task succeeds, finish => 🚨 <@U0ADA>`,
     },
@@ -252,7 +252,7 @@ describe('the alerts of several migrations', () => {
   testThreadScripts(listNewAlerts, [
     {
       title: 'are separate for a stalled migration and a blocked one, even if the same outage causes both',
-      script: `move out, hz down, next migration, hz down => 🚨 @operators #channel, ❌ @operators`,
+      script: `move out, hz down, next migration, hz down => 🚨 @operators #channel, ❌ @operators ⚠️`,
     },
     {
       // "Busy" and "upgrading" are the same kind of cause: a failed check. At the end, three are still blocked.
@@ -278,7 +278,7 @@ describe('the alerts of several migrations', () => {
     },
     {
       title: 'each go to the channel if they are critical',
-      script: `move out, sh down, next migration, moved out by hand => 🚨 @operators #channel, 🚨 @operators #channel`,
+      script: `move out, sh down, next migration, moved out by hand => 🚨 @operators ⚠️ #channel, 🚨 @operators ⚠️ ⚠️ #channel`,
     },
   ]);
 
