@@ -4,7 +4,7 @@ import { uniq } from 'es-toolkit';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
 import type { ActionKind } from '../../domain/events/events.ts';
 import { listProblemActions, WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
-import { getProblemOcp, type Problem } from '../../domain/status/problem.ts';
+import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
 import { isOverride } from '../../domain/status/recovery-status.ts';
 import { getProblemSeverity, isEndangering } from '../../domain/status/severity.ts';
 import { type ClusterStatus, listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
@@ -14,8 +14,16 @@ import { findEntryAdvice } from './entry-advice.ts';
 import { formatFailureWithoutRemedy } from './failures.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import { formatClusters, formatNames, formatTarget } from './lists.ts';
+import type { TextParts } from './mrkdwn.ts';
 import { DELETE_WARNING, formatRecordRule } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
+
+/**
+ * What is wrong, what to do, and a warning that gets a line of its own. All parts are sentences. The steps are one
+ * action and at most one alternative.
+ */
+export type Explanation = [description: TextParts, steps: TextParts, warning?: string];
+export type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
 
 /** What a problem is about. All texts are mrkdwn. */
 interface SubjectPhrases {
