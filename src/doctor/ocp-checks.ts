@@ -16,6 +16,7 @@ import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 import type { Logger } from '../ports/runtime.ts';
+import { HOST_TYPE_ADVICE } from '../slack/text/console-operations.ts';
 import { formatCount } from '../slack/text/lists.ts';
 import { logFailedChecks } from './slack-checks.ts';
 
@@ -156,9 +157,7 @@ async function fetchHostWarnings(client: OcpClient): Promise<string[]> {
     );
   }
   if (types.length === 0) {
-    warnings.push(
-      'This OCP lists no host type, which a takeover needs to add hosts. Create one under Hosts > Add Host.',
-    );
+    warnings.push(`This OCP lists no host type, which a takeover needs to add hosts. ${HOST_TYPE_ADVICE}`);
   }
   return warnings;
 }

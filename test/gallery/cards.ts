@@ -14,6 +14,7 @@ const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly ExampleName[]>> =
     'awaiting-approval',
     'running',
     'problem-task-failed',
+    'last-takeover-failed',
     'problem-managed-by-other-ocp',
     'problem-managed-twice',
     'blocked-by-other-manager',

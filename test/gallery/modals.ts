@@ -79,6 +79,8 @@ const SHOWN = [
   'problem-task-failed (single)',
   'problem-managed-twice (single)',
   'other-ocp (pair)',
+  'hand-off: obproxy-out-stalled (single)',
+  'hand-off: stalled-before-obproxy (pair)',
   'move-out-rejected (pair)',
   'rolling-back (batch)',
   'roll-forward: return-failed-after-abort (single)',

@@ -8,6 +8,7 @@ import {
   type RequestStatus,
   sortForTakeover,
 } from '../../domain/status/status.ts';
+import { formatTakeoverClick, formatThirdOcpMoveOut, TAKEOVER_ADVICE } from './console-operations.ts';
 import { formatOcpLink } from './links.ts';
 import { formatClusters } from './lists.ts';
 import { compact } from './mrkdwn.ts';
@@ -90,7 +91,8 @@ export function describeOtherOcp(_: Problem, { view, clusters, formatButton }: P
   }
 
   const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
-  const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
+  const takenClusters = elsewhere.length > 0 ? elsewhere : clusters;
+  const taken = formatClusters(takenClusters);
   const management = elsewhere[0]?.management;
   const ocpLink =
     management?.kind === 'elsewhere' && management.ocp ? formatOcpLink(management.ocp, view) : 'another OCP';
@@ -102,13 +104,14 @@ export function describeOtherOcp(_: Problem, { view, clusters, formatButton }: P
   const handOffButton = formatButton('hand-off');
   if (unmanaged.length > 0) {
     steps.push(
-      `If so, open Clusters in that OCP and take over ${formatClusters(sortForTakeover(unmanaged))} too.`,
+      `If so, ${formatTakeoverClick('that OCP')} for ${formatClusters(sortForTakeover(unmanaged))} too. ${TAKEOVER_ADVICE}`,
     );
-    if (handOffButton) steps.push(`Then click ${handOffButton}.`);
+    if (handOffButton) steps.push(`After the takeover, click ${handOffButton}.`);
   } else if (handOffButton) {
     steps.push(`If so, click ${handOffButton}.`);
   }
-  steps.push(`If not, move ${taken} out of that OCP with Migrate Cluster.`);
 
-  return [description, steps, DELETE_WARNING];
+  const keys = takenClusters.map(({ key }) => key);
+  const wayBack = `If not, ${formatThirdOcpMoveOut(taken, keys, view.spec)}`;
+  return [description, [`${steps.join(' ')}\n${wayBack}`], DELETE_WARNING];
 }

@@ -9,12 +9,13 @@ import { isOverride } from '../../domain/status/recovery-status.ts';
 import { getProblemSeverity, isEndangering } from '../../domain/status/severity.ts';
 import { type ClusterStatus, listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
 import { formatButtonReference } from './actions.ts';
+import { formatTakeoverClick, TAKEOVER_ADVICE } from './console-operations.ts';
 import { formatTime } from './dates.ts';
 import { findEntryAdvice } from './entry-advice.ts';
 import { formatFailureWithoutRemedy } from './failures.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import { formatClusters, formatNames, formatTarget } from './lists.ts';
-import type { TextParts } from './mrkdwn.ts';
+import type { TextPart, TextParts } from './mrkdwn.ts';
 import { DELETE_WARNING, formatRecordRule } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -22,7 +23,7 @@ import type { RequestView } from './view-context.ts';
  * What is wrong, what to do, and a warning that gets a line of its own. All parts are sentences. The steps are one
  * action and at most one alternative.
  */
-export type Explanation = [description: TextParts, steps: TextParts, warning?: string];
+export type Explanation = [description: TextParts, steps: TextParts, warning?: TextPart];
 export type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
 
 /** What a problem is about. All texts are mrkdwn. */
@@ -156,6 +157,6 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
     ifStuck: `If its log shows no progress, contact OCP ${ocpName}'s administrator.`,
     manualTakeover:
       isCritical &&
-      `If neither console lists the cluster at ${waitLimit}${formatRecordRule(view.spec)}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service or that another OCP lists. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.\n${DELETE_WARNING}`,
+      `If neither console lists the cluster at ${waitLimit}${formatRecordRule(view.spec)}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service or that another OCP lists. Then ${formatTakeoverClick(formatTarget(status))}. ${TAKEOVER_ADVICE} Finally, set up the backups.\n${DELETE_WARNING}`,
   };
 }

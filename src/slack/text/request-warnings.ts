@@ -8,6 +8,7 @@ import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { describeFirstBackups } from './backups.ts';
+import { UNKNOWN_PROXY_ADVICE } from './console-operations.ts';
 import { describeFindings, listFindings, type WarningLimits } from './findings.ts';
 import { formatHostPhrases, listRequestHosts } from './hosts.ts';
 import { formatCount, formatNames, formatProxies, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
@@ -115,7 +116,7 @@ function formatSharedHosts(spec: RequestSpec, maxNames: number): string[] {
 function describeUnknownProxies({ migrations, keepClusterInfo }: RequestSpec): Warning | undefined {
   const unretained = migrations.flat().filter(({ type }) => !keepClusterInfo || type === 'STANDBY');
   if (!unretained.some(({ hasUnknownProxyLinks }) => hasUnknownProxyLinks)) return undefined;
-  return '*OCP did not report the linked OBProxies.* Applications that connect through an OBProxy may lose their connection unless that OBProxy is moved out first.';
+  return `*OCP did not report the linked OBProxies.* Applications that connect through an OBProxy may lose their connection unless that OBProxy is moved out first. ${UNKNOWN_PROXY_ADVICE}`;
 }
 
 /** Warns about the OBProxies that also serve a metadata cluster, or another cluster outside the request. */

@@ -4,6 +4,7 @@
  */
 
 import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
+import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
 import { createRecordBlocker } from '../../../src/domain/preflight/other-ocps.ts';
 import { buildExampleHost } from '../domain/clusters.ts';
@@ -39,6 +40,7 @@ import {
   rejectStorage,
   rejectTakeover,
   rollBackTakeover,
+  STILL_IN_SOURCE,
   stallOnBackups,
   startMoveOut,
   startTakeover,
@@ -47,12 +49,18 @@ import {
   withFinding,
 } from './example-steps.ts';
 import { askForMoveOut } from './proxy-steps.ts';
-import { PAUSE_SCENARIOS } from './state-scenarios.ts';
+import { PAUSE_SCENARIOS, PROBLEM_SCENARIOS } from './state-scenarios.ts';
 
 const UNREPORTED_PROXIES_SPEC: Partial<RequestSpec> = {
   keepClusterInfo: true,
   migrations: [[buildClusterSpec({ hasUnknownProxyLinks: true })]],
 };
+
+const withUnknownProxies = (cluster: ClusterSpec): ClusterSpec => ({
+  ...cluster,
+  hasUnknownProxyLinks: true,
+});
+const handOffInSource = (builder: ExampleBuilder) => cancelIfOpen(handOffMigration(builder, STILL_IN_SOURCE));
 
 const stallOnEmptySource = (builder: ExampleBuilder) =>
   builder
@@ -144,6 +152,43 @@ export const OTHER_SCENARIOS = {
   'obproxy-out-stalled': {
     proxies: [IN_PROXY_FIRST_ORDER],
     steps: (builder) => failSubtask(completeProxyMoveOut(builder).start().startTask('move-out'), {}),
+  },
+  'obproxy-out-handed-off': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) =>
+      handOffInSource(failSubtask(completeProxyMoveOut(builder).start().startTask('move-out'), {})),
+  },
+  'obproxy-out-managed-twice': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) => completeProxyMoveOut(builder).stall({ reason: 'managed-twice' }),
+  },
+  'obproxy-back-in-source': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps(builder) {
+      const cluster = completeProxyMoveOut(builder).start().clusterKeys.at(-1) ?? '';
+      if (builder.clusterKeys.length > 1) builder.startTask('move-out').completeTask();
+      const cause = { code: 'proxy-in-source', ocp: 'hz', cluster, proxy: 'obproxy_pay' } as const;
+      return builder.stall({ reason: 'rejected', failure: { cause } });
+    },
+  },
+  'stalled-before-obproxy': {
+    proxies: [IN_CLUSTERS_FIRST_ORDER],
+    spec: { keepClusterInfo: true },
+    steps: failMoveOutTask,
+  },
+  'handed-off-before-obproxy': {
+    proxies: [IN_CLUSTERS_FIRST_ORDER],
+    spec: { keepClusterInfo: true },
+    steps: (builder) => handOffInSource(failMoveOutTask(builder)),
+  },
+  'obproxies-unreported-stalled': { changeCluster: withUnknownProxies, steps: failMoveOutTask },
+  'obproxies-unreported-handed-off': {
+    changeCluster: withUnknownProxies,
+    steps: (builder) => handOffInSource(failMoveOutTask(builder)),
+  },
+  'obproxies-unreported-in-other-ocp': {
+    changeCluster: withUnknownProxies,
+    steps: PROBLEM_SCENARIOS['problem-managed-by-other-ocp'],
   },
   'obproxy-out-overnight': {
     proxies: [{ serves: ['search:1090'] }],
@@ -360,6 +405,11 @@ export const OTHER_SCENARIOS = {
 
   // Stalls whose cause has its own wording.
   'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
+  'last-takeover-failed'(builder) {
+    builder.begin().moveOut();
+    if (builder.clusterKeys.length > 1) builder.startTask('takeover').completeTask();
+    return failSubtask(builder.startTask('takeover', { cluster: builder.clusterKeys[0] ?? '' }), {});
+  },
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': stallOnEmptySource,
   'source-emptied-without-target': { spec: NO_TARGET_SPEC, steps: stallOnEmptySource },

@@ -54,6 +54,16 @@ describe("the check of an OCP's reads", () => {
     },
   );
 
+  it('says which hosts not to add when it sends the reader to Add Host for a host type', async () => {
+    const hz = createHealthyOcp('hz', {
+      fetchHostOptions: async () => ({ credentials: [{ id: 1 }], types: [] }),
+    });
+
+    expect(await runDoctorCheck('OCP hz', { ocps: [hz, createHealthyOcp('sh')] })).toMatchObject({
+      message: expect.stringContaining('Do not add a host that another OCP still lists'),
+    });
+  });
+
   describe.each([
     { missing: 'SSH credential', hostOptions: { credentials: [], types: [{ id: 1 }] } },
     { missing: 'host type', hostOptions: { credentials: [{ id: 1 }], types: [] } },

@@ -11,6 +11,7 @@ import {
 } from '../../../domain/request/takeover-prompts.ts';
 import { getSelectedValues, getTextValue, type ViewState } from '../../modals/view-state.ts';
 import { buildCheckbox, buildSection, buildTextInput } from '../../text/blocks.ts';
+import { PROXYRO_HINT } from '../../text/console-operations.ts';
 import { joinItems } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { type FormField, type FormModel, getFormTakeoverPrompts } from '../model.ts';
@@ -57,7 +58,7 @@ function formatPasswordHint(prompt: PasswordPrompt, { ocp, passwords }: Takeover
     isRequired
       ? `OCP ${ocp} needs it for the takeover.`
       : 'Enter it for a cluster that runs OceanBase 4.0 or later, or has an OBProxy, even one that has moved out.',
-    account === 'proxyro@sys' && 'Changing this password can cut off OBProxies.',
+    account === 'proxyro@sys' && PROXYRO_HINT,
   ]).join(' ');
 }
 

@@ -12,6 +12,7 @@ import {
   sortForTakeover,
 } from '../../../domain/status/status.ts';
 import { formatButtonReference, formatRetriedStep } from '../../text/actions.ts';
+import { formatHandOffMoveOut } from '../../text/console-operations.ts';
 import { ENTRY_WARNING } from '../../text/entry-advice.ts';
 import { formatBackupScope } from '../../text/follow-up-names.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../../text/links.ts';
@@ -192,9 +193,9 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   // A cluster that is not known to be unmanaged may still need its move-out.
   const maybeInSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
   if (maybeInSource.length > 0) {
-    steps.push(
-      `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}, click Migrate Cluster there.`,
-    );
+    const condition = `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}`;
+    const keys = maybeInSource.map(({ key }) => key);
+    steps.push(formatHandOffMoveOut(condition, keys, view.spec));
   }
 
   // A primary and its standbys must end up in the same OCP. If one of them has gone elsewhere, the others follow it.
