@@ -54,7 +54,10 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
     const isCard = channel === CHANNEL && thread_ts === undefined;
     const parent = messages[Number(thread_ts)];
     if (parent?.isDeleted) return { error: 'message_not_found' };
-    const requestId = parent?.requestId ?? /MO-[0-9A-Z]{6}/.exec(blocks + text)?.[0];
+
+    // A message's text may also name other requests, so the ID in a button's value comes first.
+    const buttonId = /"value":"[\w-]+\|(MO-[0-9A-Z]{6})/.exec(blocks)?.[1];
+    const requestId = parent?.requestId ?? buttonId ?? /MO-[0-9A-Z]{6}/.exec(blocks + text)?.[0];
     const message = {
       requestId,
       isCard,
