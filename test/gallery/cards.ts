@@ -41,6 +41,7 @@ const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly ExampleName[]>> =
     'running',
     'problem-ocp-unreachable',
     'completed-with-follow-ups',
+    'failed-takeover-approval',
     'many-warnings-approval',
     'many-warnings-completed',
   ],

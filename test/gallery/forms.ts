@@ -29,6 +29,7 @@ import { buildCalendar } from '../support/domain/calendars.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../support/domain/clusters.ts';
 import { buildExample, type ExampleName } from '../support/views/example-requests.ts';
 import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../support/views/forms.ts';
+import { FAILED_TAKEOVER } from '../support/views/layout-scenarios.ts';
 import type { Sample } from './sample.ts';
 
 const buildHost = (id: number, ...clusterKeys: string[]) => ({
@@ -123,6 +124,9 @@ const MODALS = {
     buildForm([[buildClusterFacts(standby), buildClusterFacts()]], 'sh'),
   ),
   'several clusters, one of them skipped': renderForm(buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] })),
+  'after a failed takeover': renderForm(
+    buildForm([[{ ...buildClusterFacts(), failedTakeovers: [FAILED_TAKEOVER] }]], 'sh'),
+  ),
   'first backups': renderForm(backupForm),
   'an OBProxy that moves first and has other clusters': renderForm(proxyFirstForm),
   'OBProxies that move first, over several nights': renderForm(buildNightlyProxyForm(batch)),

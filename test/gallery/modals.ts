@@ -66,6 +66,7 @@ const SHOWN = [
   'approve: awaiting-approval (',
   'approve: awaiting-approval-with-first-backups (single)',
   'retirement-approval (single)',
+  'approve: failed-takeover-approval (single)',
   'approve: new-hosts-approval (single)',
   'unusual (single)',
   'unusual-off-peak (single)',

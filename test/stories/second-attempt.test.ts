@@ -84,6 +84,8 @@ async function startSlowTakeover(trial: Trial): Promise<void> {
 
 interface Ending {
   readonly ending: string;
+  /** The OCP whose takeover has failed, about which the next request to it is warned. */
+  readonly failedIn?: string;
   readonly end: (trial: Trial) => Promise<unknown>;
 }
 
@@ -111,10 +113,12 @@ describe.each<Ending>([
   },
   {
     ending: 'returned the cluster after a rejected takeover',
+    failedIn: 'sh',
     end: (trial) => stallOnRejectedTakeover(trial).then(() => trial.decide('roll-back')),
   },
   {
     ending: 'rolled its takeover back',
+    failedIn: 'sh',
     async end(trial) {
       await failTakeover(trial);
       await trial.sh.updateState((state) => ({
@@ -126,18 +130,21 @@ describe.each<Ending>([
   },
   {
     ending: 'aborted its takeover, whose record is now cleared',
+    failedIn: 'sh',
     end: (trial) => returnAfterAbort(trial).then(() => clearRecord(trial)),
   },
-])('a second request after one that $ending', ({ end }) => {
-  it.each(TARGETS)('ends as $outcome with the target $target, and has no warning', ({ target, outcome }) =>
-    runTrial({}, async (trial) => {
-      await endFirstRequest(trial, end);
+])('a second request after one that $ending', ({ end, failedIn }) => {
+  it.each(TARGETS)(
+    'ends as $outcome with the target $target, and warns only of a failed takeover there',
+    ({ target, outcome }) =>
+      runTrial({}, async (trial) => {
+        await endFirstRequest(trial, end);
 
-      await runRequest(trial, target);
+        await runRequest(trial, target);
 
-      expect(trial.listStates()).toEqual([outcome]);
-      expect(listWarnings(trial)).toEqual([]);
-    }),
+        expect(trial.listStates()).toEqual([outcome]);
+        expect(listWarnings(trial)).toMatchObject(target === failedIn ? [{ code: 'takeover-failed' }] : []);
+      }),
   );
 });
 

@@ -2,6 +2,7 @@ import type { StrategyTraits } from '../backup/backup-obstacle.ts';
 import type { Cluster, OcpListing } from '../cluster/cluster.ts';
 import type { ListedProxy } from '../cluster/proxy.ts';
 import type { Task } from '../cluster/task.ts';
+import type { FailedTakeover } from '../cluster/warning.ts';
 
 /** What the preflight checks know about one cluster. */
 export interface ClusterFacts {
@@ -24,6 +25,8 @@ export interface ClusterFacts {
   readonly standbyTenants?: readonly string[] | undefined;
   /** The keys of the clusters that earlier requests have moved out of any OCP. Only the form reads them. */
   readonly departedKeys?: readonly string[];
+  /** The latest takeover of each OCP, if it failed. Only the form reads them. */
+  readonly failedTakeovers?: readonly FailedTakeover[];
   /** Whether an archived request could not be read. */
   readonly isArchiveIncomplete?: boolean;
 }

@@ -1,7 +1,7 @@
 /** Scenarios in which a card has many facts, tasks and warnings to lay out. */
 
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
-import type { ClusterWarning } from '../../../src/domain/cluster/warning.ts';
+import type { ClusterWarning, FailedTakeover } from '../../../src/domain/cluster/warning.ts';
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
 import {
   BACKUPS_OFF,
@@ -19,6 +19,17 @@ import {
   THREE_PROXIES,
 } from './example-steps.ts';
 
+/** The warning about a clock check that failed some days before the examples. */
+export const FAILED_TAKEOVER: FailedTakeover = {
+  code: 'takeover-failed',
+  ocp: 'sh',
+  cluster: 'search:1007',
+  requestId: 'MO-8D2W5C',
+  at: '2026-10-30T22:41:00.000Z',
+  stage: 'task',
+  kind: 'clock-skew',
+};
+
 function retainFirstHost(cluster: ClusterSpec): ClusterSpec {
   const { hostsToDelete } = cluster;
   return { ...cluster, retainedHosts: hostsToDelete.slice(0, 1), hostsToDelete: hostsToDelete.slice(1) };
@@ -31,6 +42,7 @@ function addAllWarnings(cluster: ClusterSpec): ClusterSpec {
   const hosts = hostsToDelete.slice(0, 1).map((host) => host.name);
   const scopes = [`tenant_${id}`];
   const warnings: ClusterWarning[] = [
+    FAILED_TAKEOVER,
     { code: 'suspected-metadata', ocp, tenant: `ocp_monitor_${id}` },
     { code: 'tenants-unread', ocp },
     { code: 'shared-host', neighbor: `${name}-old:${id}` },
@@ -126,6 +138,10 @@ export const LAYOUT_SCENARIOS = {
   },
   'many-warnings-approval': { ...MANY_WARNINGS, steps: (builder) => builder },
   'many-warnings-completed': { ...MANY_WARNINGS, steps: migrateAll },
+  'failed-takeover-approval': {
+    changeCluster: (cluster) => ({ ...cluster, warnings: [FAILED_TAKEOVER] }),
+    steps: (builder) => builder,
+  },
   'new-hosts-approval': {
     changeCluster: (cluster) => ({ ...cluster, addsHosts: true }),
     steps: (builder) => builder,
