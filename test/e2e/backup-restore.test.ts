@@ -27,7 +27,8 @@ describe('a restored backup', () => {
     await clickCardAction(grace, card, 'approve');
     await ada.waitForReply(card, /22:00/);
     const backupDir = await createTempDir();
-    await cp(dataDir, backupDir, { recursive: true });
+    // A running bot may still be recording that reply, and rename a file in the middle of the copy.
+    await app.restart(undefined, () => cp(dataDir, backupDir, { recursive: true }));
     await clickCardAction(ada, await waitForCardAction(ada, 'cancel', card), 'cancel');
     await waitForCardAction(ada, 'request-again', card);
 

@@ -74,7 +74,11 @@ async function startInstallation({ subtaskDurationMs = 5 } = {}) {
     async request() {
       await openForm(ada, 'payments');
       await submitMigrationForm(ada);
-      return waitForCardAction(ada, 'approve', 'payments');
+      const card = await waitForCardAction(ada, 'approve', 'payments');
+
+      // The bot stores the card's `ts` before it replies. Restored from an earlier backup, it would post a second card.
+      await ada.waitForReply(card, () => true);
+      return card;
     },
     async click(card: MessageSnapshot, action: 'approve' | 'cancel' | 'resume') {
       await clickCardAction(grace, await waitForCardAction(grace, action, card), action);
