@@ -43,7 +43,7 @@ describe('/moveout', () => {
     async (names) => {
       const picker = await (await openForm(ada, names)).waitForField(FIELDS.picker);
 
-      expect(picker.text()).toMatch(/Several clusters are named \W?orders\W?\./);
+      expect(picker.text()).toMatch(/Several entries match \W?orders\W?\./);
       await picker.close();
     },
   );
