@@ -19,6 +19,9 @@ import { type FormField, type FormModel, getFormTakeoverPrompts } from '../model
 const OWN_PASSWORDS_BLOCK_ID = 'own-passwords';
 const NO_PROXY_BLOCK_ID = 'no-proxy';
 
+/** That is the stored password, or else the password command's. A takeover may need none for proxyro@sys. */
+const CORRECTION_HINT = 'If you leave this empty, Moveout uses the password that it has, if any.';
+
 /** The text of the checkbox that gives each cluster its own password inputs. */
 export const OWN_PASSWORDS_OPTION = 'The clusters have different passwords';
 
@@ -40,7 +43,7 @@ export function renderPasswordInputs(prompts: TakeoverPrompts, place: 'form' | '
     return buildTextInput({
       id: getPasswordBlockId(prompt),
       label: `${account} password${clusterSuffix}`,
-      hint: isCorrection ? 'Leave this empty to change nothing.' : formatPasswordHint(prompt, prompts),
+      hint: isCorrection ? CORRECTION_HINT : formatPasswordHint(prompt, prompts),
       optional: !isRequired,
     });
   });
