@@ -1,4 +1,4 @@
-/** `/moveout list` while the first of a request's three clusters is on its way from OCP hz to OCP sh. */
+/** `/moveout list` while a request's first cluster is on its way from OCP hz to OCP sh. */
 import { expect, it } from 'vitest';
 import { getClusterKey } from '../../../../../src/domain/cluster/cluster.ts';
 import { listServerAddresses } from '../../../../../src/domain/cluster/identity.ts';
@@ -13,7 +13,7 @@ it.each([
   { ocp: 'hz', status: 'MOVINGOUT' },
   { ocp: 'sh', status: 'TAKINGOVER' },
   { ocp: 'sh', status: 'RUNNING' },
-])('names each cluster and the request once, without a warning, while OCP $ocp says $status', (first) => {
+])('lists each cluster and the request once, without a warning, while OCP $ocp says $status', (first) => {
   const builder = buildRequest(THREE_MIGRATIONS).approve();
   const { request, status } =
     first.ocp === 'hz' ? builder.start().startTask('move-out') : builder.moveOut().startTask('takeover');
@@ -34,9 +34,25 @@ it.each([
     requests: [{ ...buildExample('running').view, spec: request.spec, status }],
   });
 
-  const text = JSON.stringify(list);
-  for (const name of [...clusters.map(getClusterKey), status.id]) {
-    expect(text.match(new RegExp(name, 'g')), name).toHaveLength(1);
+  const entries = JSON.stringify(list.blocks?.slice(0, -1));
+  for (const key of clusters.map(getClusterKey)) {
+    expect(entries.match(new RegExp(key, 'g')), key).toHaveLength(1);
   }
+  const text = JSON.stringify(list);
+  expect(text.match(new RegExp(status.id, 'g'))).toHaveLength(1);
   expect(text).not.toContain(SEVERITY_ICONS.warning);
+});
+
+it("names a request's cluster beside its link, because the line above may be another cluster's", () => {
+  const { request, status } = buildRequest().approve().moveOut();
+
+  const list = renderClusterList({
+    listings: [{ kind: 'readable', ocp: 'hz', clusters: [ORDERS_CLUSTER] }],
+    requests: [{ ...buildExample('running').view, spec: request.spec, status }],
+  });
+
+  expect(list.blocks?.slice(-2)).toMatchObject([
+    { type: 'divider' },
+    { elements: [{ text: `Request: ${status.id} (\`payments:1001\`)` }] },
+  ]);
 });
