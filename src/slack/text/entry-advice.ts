@@ -24,7 +24,8 @@ export function findEntryAdvice({ cause, kind }: Failure = {}): EntryAdvice | un
   if (kind === 'record-exists') {
     return {
       warning: "Do not delete the existing entry under Clusters: doing so can destroy the cluster's data.",
-      remedy: 'Unless that OCP manages the cluster, ask OceanBase support how to clear the entry.',
+      remedy:
+        'If that entry is a different cluster with the same name, yours needs another OCP. Only if it is a leftover that the OCP does not manage, ask OceanBase support how to clear it.',
     };
   }
   return cause && findClusterAdvice(cause);

@@ -50,18 +50,46 @@ export function describeTwoManagers(_: Problem, { view, status, formatButton }: 
 /** Explains that an OCP already has an entry for the cluster, which is in the way of a takeover. */
 export function describeExistingEntry(
   { ocp, failure, isReturning, state }: ProblemWith<'record-exists'>,
-  { status, names, detail, remedy, ocpLink, retry, alternative, alternativeButton }: ProblemPhrases,
+  {
+    status,
+    clusters,
+    names,
+    detail,
+    remedy,
+    ocpLink,
+    retry,
+    alternative,
+    alternativeButton,
+    formatButton,
+  }: ProblemPhrases,
 ): Explanation {
   // A Taking Over entry may be that of a running task, so it is not called old.
   const mayBeRunning = failure?.cause?.code === 'stale-record' && failure.cause.status === 'taking-over';
+  // OCP may refuse a cluster because of a namesake, so only a record that Moveout has seen is called one.
+  const isKnownRecord = failure?.cause?.code === 'stale-record';
+  const obstacle = isKnownRecord
+    ? `still has an old record of ${names}`
+    : `already has an entry with the name of ${names}`;
   const description = [
-    !mayBeRunning && `${ocpLink} still has an old record of ${names}, so it cannot take the cluster over.`,
+    !mayBeRunning && `${ocpLink} ${obstacle}, so it cannot take the cluster over.`,
     detail,
   ];
 
   // Sending the cluster to the other OCP leaves the record alone. That is no way out for a cluster that is
   // returning to its source, because the other OCP has already failed to take it over.
   if (alternativeButton && !isReturning) return [description, [`Click ${alternativeButton}.`]];
+
+  if (!isKnownRecord) {
+    const handOffButton = formatButton('hand-off');
+    const otherOcp =
+      state === 'blocked'
+        ? 'For another OCP, cancel this request and submit a new one.'
+        : handOffButton &&
+          `For another OCP, choose ${handOffButton} from the ⋯ menu, and do its steps in that OCP instead.`;
+    const pairRule =
+      state !== 'blocked' && clusters.length > 1 && 'A standby must end up in the same OCP as its primary.';
+    return [description, [remedy, retry, alternative, otherOcp, pairRule]];
+  }
 
   // Outside the target, the entry blocks only because the approvers have not seen it.
   const newRequest =

@@ -1,6 +1,7 @@
 /** The steps that leave a cluster with only one of the OCPs that manage it. */
 
 import type { Failure } from '../../domain/failure/failure.ts';
+import type { FailureCause } from '../../domain/failure/failure-cause.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { listWaitingClusters } from '../../domain/status/status.ts';
 import { formatButtonReference } from './actions.ts';
@@ -12,8 +13,6 @@ import type { RequestView, ViewContext } from './view-context.ts';
 
 /** Lists the steps for a request's cluster that these OCPs all manage. */
 export function listReleaseSteps(ocpNames: readonly string[], view: RequestView): string[] {
-  const formatLinks = (names: readonly string[]) => names.map((name) => formatOcpLink(name, view));
-
   // If the approved target is among the OCPs, it keeps the cluster. After a rollback or a hand-off, however, the
   // approval no longer says where the operators want the cluster.
   const { target, proxies } = view.spec;
@@ -21,22 +20,29 @@ export function listReleaseSteps(ocpNames: readonly string[], view: RequestView)
     ({ action }) => action === 'roll-back' || action === 'hand-off',
   );
   if (target !== undefined && ocpNames.includes(target) && !hasPlanChanged) {
-    const links = formatLinks(ocpNames.filter((name) => name !== target));
+    const links = ocpNames.filter((name) => name !== target).map((name) => formatOcpLink(name, view));
     return listReleaseOperations(
       links.join(' and '),
       `OCP ${target}, which keeps the cluster as approved`,
       proxies,
     );
   }
+  return listUndecidedReleaseSteps(ocpNames, view);
+}
 
+/** Like {@link listReleaseSteps}, but the reader chooses which OCP keeps the cluster. */
+export function listUndecidedReleaseSteps(ocpNames: readonly string[], view: RequestView): string[] {
+  const links = ocpNames.map((name) => formatOcpLink(name, view));
   return [
-    `Decide which OCP keeps the cluster: ${formatLinks(ocpNames).join(' or ')}.`,
-    ...listReleaseOperations('the other OCP', 'the OCP that keeps the cluster', proxies),
+    `Decide which OCP keeps the cluster: ${links.join(' or ')}.`,
+    ...listReleaseOperations('the other OCP', 'the OCP that keeps the cluster', view.spec.proxies),
   ];
 }
 
 /** Finds the cause of a blocker that a release ends. OCP allows none while it is still working on the cluster. */
-function findReleasableCause({ cause }: Failure = {}) {
+export function findReleasableCause({
+  cause,
+}: Failure = {}): Extract<FailureCause, { code: 'managed-elsewhere' }> | undefined {
   return cause?.code === 'managed-elsewhere' && cause.busyEntry === undefined ? cause : undefined;
 }
 
@@ -47,6 +53,7 @@ export function formatReleaseInForm(failure: Failure, context: ViewContext): str
 
   const { ocp, manager } = cause;
   return [
+    '*First run `/moveout doctor`.* If it says that both OCPs may be one server, stop: these steps would leave the cluster without an OCP.',
     `To keep the cluster in OCP ${manager}, do all three steps. Moveout does not remind you of the last one.`,
     formatSteps(listReleaseOperations(formatOcpLink(ocp, context), formatOcpLink(manager, context))),
     `To keep it in OCP ${ocp} instead, do steps 1 and 2 in OCP ${manager}, and step 3 in OCP ${ocp}.`,

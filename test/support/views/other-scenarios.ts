@@ -62,6 +62,15 @@ const withUnknownProxies = (cluster: ClusterSpec): ClusterSpec => ({
 });
 const handOffInSource = (builder: ExampleBuilder) => cancelIfOpen(handOffMigration(builder, STILL_IN_SOURCE));
 
+const NAME_IN_USE = { kind: 'record-exists', ocp: 'sh', detail: 'The cluster already exists.' } as const;
+
+/** In a pair, that is the standby's, and the target already has the primary. */
+function sendLastTakeover(builder: ExampleBuilder): ExampleBuilder {
+  builder.begin().moveOut();
+  if (builder.clusterKeys.length > 1) builder.startTask('takeover').completeTask();
+  return builder.send('takeover', { cluster: builder.clusterKeys[0] ?? '' });
+}
+
 const stallOnEmptySource = (builder: ExampleBuilder) =>
   builder
     .begin()
@@ -405,10 +414,16 @@ export const OTHER_SCENARIOS = {
 
   // Stalls whose cause has its own wording.
   'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
-  'last-takeover-failed'(builder) {
-    builder.begin().moveOut();
-    if (builder.clusterKeys.length > 1) builder.startTask('takeover').completeTask();
-    return failSubtask(builder.startTask('takeover', { cluster: builder.clusterKeys[0] ?? '' }), {});
+  'last-takeover-failed': (builder) =>
+    failSubtask(sendLastTakeover(builder).record({ type: 'operation-accepted', taskId: 4_020 }), {}),
+  'last-takeover-meets-namesake': (builder) => sendLastTakeover(builder).rejectOperation(NAME_IN_USE),
+  'blocked-by-namesake': (builder) => builder.begin().stall({ reason: 'blocked', failure: NAME_IN_USE }),
+  'primary-managed-twice'(builder) {
+    const primary = builder.begin().clusterKeys.at(-1) ?? '';
+    return builder.stall({
+      reason: 'managed-twice',
+      locations: { ...builder.locateAll('source'), [primary]: 'both' },
+    });
   },
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': stallOnEmptySource,

@@ -4,9 +4,11 @@ import { uniq } from 'es-toolkit';
 import { listRecordsInTheWay } from '../../../domain/status/recovery-status.ts';
 import {
   type ClusterStatus,
+  findActiveStall,
   isManagedTwice,
   isUnmanaged,
   listActiveClusters,
+  listManagingOcps,
   listWaitingClusters,
   type RequestStatus,
   sortForTakeover,
@@ -20,7 +22,7 @@ import { formatClusters, formatSubtaskName, joinItems, selectPlural } from '../.
 import type { TextParts } from '../../text/mrkdwn.ts';
 import { DELETE_WARNING, formatRecordRule, formatSteps } from '../../text/next-step.ts';
 import { formatConnectionTest } from '../../text/proxies.ts';
-import { listReleaseSteps } from '../../text/release-steps.ts';
+import { findReleasableCause, listUndecidedReleaseSteps } from '../../text/release-steps.ts';
 import { describeTakeoverRecords } from '../../text/takeover-records.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import { formatWarning } from '../../text/warning.ts';
@@ -182,17 +184,18 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   const operation = status.recovery?.operation;
   const steps: string[] = [];
 
-  const conflict = active.find(isManagedTwice)?.management;
-  if (conflict?.kind === 'managed') {
-    steps.push(...listReleaseSteps(conflict.ocps, view));
+  // A hand-off is also the way to keep the cluster in the source, so the approved target is not assumed.
+  const conflictingOcps = listConflictingOcps(status);
+  if (conflictingOcps.length > 0) {
+    steps.push(...listUndecidedReleaseSteps(conflictingOcps, view));
     if (awaitingTakeover.length === 0) return steps;
   } else if (operation?.taskId !== undefined) {
     steps.push(`Make sure that ${formatTaskLink({ ...operation, id: operation.taskId }, view)} finishes.`);
   }
 
-  // A cluster that is not known to be unmanaged may still need its move-out.
+  // A cluster that is not known to be unmanaged may still need its move-out, unless the release covers that.
   const maybeInSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
-  if (maybeInSource.length > 0) {
+  if (maybeInSource.length > 0 && !conflictingOcps.includes(source)) {
     const condition = `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}`;
     const keys = maybeInSource.map(({ key }) => key);
     steps.push(formatHandOffMoveOut(condition, keys, view.spec));
@@ -201,10 +204,10 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   // A primary and its standbys must end up in the same OCP. If one of them has gone elsewhere, the others follow it.
   if (awaitingTakeover.length > 0) {
     const elsewhere = active.filter(({ management }) => management.kind === 'elsewhere');
+    const chosenOcp =
+      conflictingOcps.length > 0 ? 'the OCP that keeps the cluster' : formatOcpLink(target, view);
     const destination =
-      elsewhere.length > 0
-        ? `the OCP that manages ${formatClusters(elsewhere)}`
-        : formatOcpLink(target, view);
+      elsewhere.length > 0 ? `the OCP that manages ${formatClusters(elsewhere)}` : chosenOcp;
     steps.push(
       `If no OCP lists ${formatClusters(sortForTakeover(awaitingTakeover))}${formatRecordRule(view.spec)}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.`,
     );
@@ -212,6 +215,16 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
 
   steps.push(`Set up any missing backups of ${formatClusters(active)}. A takeover does not restore them.`);
   return steps;
+}
+
+/** Lists the OCPs that all manage one of the active migration's clusters. Empty if there is no such cluster. */
+function listConflictingOcps(status: RequestStatus): readonly string[] {
+  const cluster = listActiveClusters(status).find(isManagedTwice);
+  if (cluster !== undefined) return listManagingOcps(cluster.management);
+
+  // While the source has a cluster, only a blocker tells of a third OCP.
+  const cause = findReleasableCause(findActiveStall(status)?.failure);
+  return cause === undefined ? [] : [cause.ocp, cause.manager];
 }
 
 /** Says that the clusters that have not started will wait for Resume; `undefined` if there are none. */
