@@ -78,6 +78,12 @@ describe.each(Object.entries(GALLERY))('the gallery area %j', (_, samples) => {
     expect(blocks.filter(isFoldable)).toEqual([]);
   });
 
+  it('never promises that backups return with the takeover', () => {
+    const promise = /backups[^.,\n]* (until|between the move-out and) (the|a|a manual) takeover/gi;
+
+    expect(samples.flatMap((sample) => formatSample(sample).match(promise) ?? [])).toEqual([]);
+  });
+
   it('refers to no file in the repository, which Slack users may not have', () => {
     const references = samples.flatMap(
       (sample) => formatSample(sample).match(/\bdocs\/\S+|\b[\w-]+\.md\b/g) ?? [],

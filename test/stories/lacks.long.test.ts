@@ -4,11 +4,11 @@
  */
 
 import { range } from 'es-toolkit';
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { breakOcp, UNTIL_REPAIRED } from '../support/stories/story.ts';
 import { listClusterKeys } from '../support/world/inventory.ts';
 import type { Action, Milestone, RequestSetup } from '../support/world/scenario.ts';
-import { runStall, type StallCase } from './lack-steps.ts';
+import { runStall, type StallCase, type TrueLacks } from './lack-steps.ts';
 
 const REQUESTS: Readonly<Record<string, RequestSetup['migrations']>> = {
   'a single cluster': ['payments'],
@@ -68,7 +68,7 @@ function listCases(name: string, request: RequestSetup, faults: readonly Lasting
   return faults.flatMap(({ title, action, milestones }) =>
     milestones.flatMap((on) =>
       occurrences.map((nth) => ({
-        title: `${name}, if ${title} from ${on} ${nth} on`,
+        title: `${name}, if ${title} once cluster ${nth} reaches ${on}`,
         request,
         steps: [{ on, nth, ...action }],
       })),
@@ -82,3 +82,41 @@ it.each(
     ...listCases(`${name} without a target`, { migrations, hasNoTarget: true }, FAULTS),
   ]),
 )('names every missing OCP and backup of $title', (stall) => runStall(stall));
+
+it.each<StallCase & { lacks: TrueLacks }>([
+  {
+    title: "the source refuses to delete the primary's hosts",
+    request: { migrations: ['orders'] },
+    conditions: { sourceVersion: '4.3.3' },
+    steps: [{ on: 'host-deletion-sent', nth: 2, ...breakOcp('hz', 'forbidden', 'delete-hosts') }],
+    lacks: { 'orders:1003': 'ocp', 'orders:1002': 'ocp' },
+  },
+  {
+    title: 'the source goes down between two plain move-outs',
+    request: { migrations: ['payments', 'orders'], hasNoTarget: true },
+    steps: [{ on: 'ended', ...breakOcp('hz', 'refused') }],
+    lacks: { 'payments:1001': 'ocp' },
+  },
+  {
+    title: "the standby's return fails",
+    request: { migrations: ['orders'] },
+    steps: [
+      { on: 'moved-out', ...breakOcp('sh', 'forbidden', 'writes') },
+      { on: 'stalled', after: 10, do: 'click', button: 'roll-back' },
+      { on: 'takeover-succeeded', do: 'fail-clock-check', ocp: 'hz' },
+    ],
+    lacks: { 'orders:1003': 'ocp', 'orders:1002': 'backups' },
+  },
+  {
+    title: "someone moves a migrated cluster out during a standby's stall",
+    request: { migrations: ['payments', 'orders'] },
+    steps: [
+      { on: 'takeover-sent', nth: 3, do: 'fail-clock-check', ocp: 'sh' },
+      { on: 'stalled', do: 'console', ocp: 'sh', action: 'move-out', cluster: 'payments:1001' },
+      { on: 'stalled', after: 60, do: 'hourly-check' },
+    ],
+    lacks: { 'payments:1001': 'ocp', 'orders:1003': 'ocp', 'orders:1002': 'backups' },
+  },
+])('names every missing OCP and backup when $title', ({ lacks, ...stall }) =>
+  runStall(stall, (trueLacks) => expect(trueLacks).toEqual(lacks)),
+);

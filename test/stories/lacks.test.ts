@@ -63,6 +63,12 @@ describe('the card, the alert and /moveout status', () => {
       lacks: { [PAYMENTS]: 'ocp' },
     },
     {
+      title: 'a plain batch stalls after more clusters have left than a headline names',
+      request: { migrations: ['payments', 'orders', 'logistics'], hasNoTarget: true },
+      steps: [{ on: 'move-out-sent', nth: 4, do: 'fail-task', ocp: 'hz' }],
+      lacks: { [PAYMENTS]: 'ocp', [STANDBY]: 'ocp', [PRIMARY]: 'ocp' },
+    },
+    {
       title: "the source falls silent during the primary's move-out",
       request: { migrations: ['orders'] },
       steps: [{ on: 'move-out-accepted', nth: 2, ...breakOcp('hz', 'refused') }],

@@ -119,7 +119,7 @@ function formatBriefNames(group: FollowUpGroup, status: RequestStatus): string {
 function listTaskWarnings(followUp: FollowUp, status: RequestStatus): Warning[] {
   if (isHandOffInSource(followUp, status)) {
     return [
-      '*If a move-out finishes, its cluster stays without monitoring and backups* until someone takes it over and sets them up again.',
+      '*If a move-out finishes, its cluster stays without monitoring and backups* until someone takes it over and sets up its backups.',
       DELETE_WARNING,
     ];
   }
