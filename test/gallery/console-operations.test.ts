@@ -25,18 +25,22 @@ const PROXYRO_RESET = [
 ];
 const NO_RESTART = /Do not restart .*between (its|the) move-out and (its|the) takeover, or applications lose/;
 const NOT_METADATA =
-  /Do not move (it|the OBProxy) .*while .*(metadata cluster|reaches its (own )?data through it)/;
+  /Do not move (an OBProxy that may serve a metadata cluster|it while .* reaches its own data)/;
+const TAKEOVER = [
+  /(failed|fails).* retry (it|the task)/,
+  /aborting it, because that OCP may then refuse the cluster/,
+];
 const PROXY_STEPS = /How to move an OBProxy, at the top of the thread/;
 const RETAIN_IF_SERVED =
   /If an OBProxy there may serve the cluster, turn on Retain Cluster Information and keep/;
-const HAND_OFF = /(Moveout stops migrating[\s\S]*still lists|To finish the migration).*Migrate Cluster/;
+const HAND_OFF = /(Moveout stops migrating[\s\S]*still manages|To finish the migration).*Migrate Cluster/;
 const THIRD_OCP = /out of that OCP with Migrate Cluster/;
 
 const OPERATIONS: readonly OperationCase[] = [
   {
     operation: 'the proxyro password, before a plain move-out',
     request: /Have ready.*proxyro/,
-    precautions: [/From OceanBase 4\.0 on, .* random, so get it before the move-out/, ...PROXYRO_RESET],
+    precautions: [/From OceanBase 4\.0 on, .* random, so make sure before the move-out/, ...PROXYRO_RESET],
   },
   {
     operation: 'the proxyro password, for a manual takeover',
@@ -57,10 +61,7 @@ const OPERATIONS: readonly OperationCase[] = [
   {
     operation: 'Take over Cluster',
     request: /Take over Cluster|open Clusters .*take over/,
-    precautions: [
-      /(failed|fails).* retry (it|the task)/,
-      /abort, after which that OCP may refuse the cluster/,
-    ],
+    precautions: TAKEOVER,
   },
   {
     operation: 'Add Host',
@@ -75,7 +76,7 @@ const OPERATIONS: readonly OperationCase[] = [
   {
     operation: 'Migrate Cluster in a hand-off',
     request: HAND_OFF,
-    precautions: [/no host is checked, because the takeover's steps say which/, /run \/moveout status/],
+    precautions: [/no host is checked\. You delete hosts later/, /run \/moveout status/],
   },
   {
     operation: 'Migrate Cluster in a hand-off, before its OBProxy',
@@ -114,7 +115,8 @@ const OPERATIONS: readonly OperationCase[] = [
       /a standby before its primary/,
       /no host is checked/,
       RETAIN_IF_SERVED,
-      /import the credentials, and set up any missing backups/,
+      /import the credentials/,
+      /set up any missing backups/i,
     ],
   },
   {
@@ -127,6 +129,8 @@ const OPERATIONS: readonly OperationCase[] = [
     operation: "the step of an OBProxy's move-out",
     request: /Migrate OBProxy Cluster/,
     precautions: [
+      NOT_METADATA,
+      NO_RESTART,
       /exactly those that run nothing else/,
       /Do not restart it before its takeover/,
       /Avoid server changes and switchovers/,
@@ -140,7 +144,42 @@ const OPERATIONS: readonly OperationCase[] = [
   {
     operation: "the retry of someone else's task",
     request: /Task \d+ for .* has failed/,
-    precautions: [/find out .*what it does/, /a move-out, which ends the backups, or a deletion/],
+    precautions: [
+      /find out .*what it does/,
+      /a move-out, which ends the backups, or a deletion/,
+      /Retry it only if .* Otherwise, roll it back/,
+    ],
+  },
+  {
+    operation: "a standby's takeover after a release",
+    request: /take over any standby/,
+    example: /\(pair\)|form/,
+    precautions: TAKEOVER,
+  },
+  {
+    operation: 'Migrate Cluster for a pair',
+    request: /open each cluster/i,
+    precautions: [/a standby before its primary/],
+  },
+  {
+    operation: 'the move-out of an OBProxy that Moveout cannot see',
+    request: /move the OBProxy first/,
+    precautions: [NOT_METADATA],
+  },
+  {
+    operation: "the reset of an OBProxy's own password",
+    request: /reset it on the OBProxy's page/,
+    precautions: [/Do not change the proxyro password instead/],
+  },
+  {
+    operation: 'a check of an OBProxy that the source may depend on',
+    request: /may reach its own data through/,
+    precautions: [/Do not move the OBProxy out while .* separate connection/],
+  },
+  {
+    operation: 'the repair of different SSH ports',
+    request: /different SSH ports, so/,
+    precautions: [/Give .* the same SSH port/],
   },
 ];
 

@@ -1,5 +1,5 @@
 /**
- * The operations that messages ask for in an OCP's console, each with its precautions. No other module words them.
+ * The operations that messages ask for in an OCP's console, each with its precautions.
  *
  * A constant has no markup unless it says so, because field errors and `doctor` are plain text.
  */
@@ -16,30 +16,40 @@ import type { Warning } from './warning.ts';
 
 // Getting the proxyro password ("Manage the proxyro account").
 
-/** In mrkdwn. */
+/** Names what a takeover asks for, in mrkdwn. */
 export const TAKEOVER_PASSWORDS = 'the `root@sys` and `proxyro@sys` passwords';
 
-/** Enough for the form's field, because the target checks that password before anything moves. */
+/** The precaution at the form's field. It is enough, because the target checks that password before anything moves. */
 export const PROXYRO_HINT = 'Changing this password can cut off OBProxies.';
 
-/** Moveout can miss an OBProxy that has left, so the reader decides whether there is one. */
-export function formatProxyroReset(password = '`proxyro@sys` password'): string {
-  return `Reset an unknown ${password} only if no OBProxy uses the cluster or its standbys. Otherwise, ask OceanBase support, because a reset can lock the OBProxy out.`;
+/** Says when a reset is safe. Moveout can miss an OBProxy that has left, so the reader decides whether there is one. */
+export function formatProxyroReset(subject = '`proxyro@sys` password'): string {
+  return `Reset an unknown ${subject} only if no OBProxy uses the cluster or its standbys. Otherwise, ask OceanBase support, because a reset can lock the OBProxy out.`;
 }
 
-/** Nothing checks the password before a plain move-out. */
+/** Says to settle the password before a plain move-out, in which nothing checks it. */
 export function formatProxyroPreparation(clusterSpecs: readonly ClusterSpec[]): string {
   if (clusterSpecs.every(hasDefaultProxyro)) return formatProxyroReset();
-  return `From OceanBase 4.0 on, the \`proxyro@sys\` password is random, so get it before the move-out. ${formatProxyroReset('one')}`;
+  return `From OceanBase 4.0 on, the \`proxyro@sys\` password is random, so make sure before the move-out that someone knows it. ${formatProxyroReset('one')}`;
 }
+
+/** Follows the advice to reset an OBProxy's own password, in mrkdwn. */
+export const PROXYRO_MIX_UP_WARNING =
+  '*Do not change the `proxyro` password instead*, which can lock the OBProxy out.';
 
 // Take over Cluster.
 
-/** This is no ban, because an abort is right for a failed task that holds up a migration to a third OCP. */
-export const ABORT_WARNING = 'Avoid an abort, after which that OCP may refuse the cluster.';
+/** Completes a condition such as "If it has failed, ". */
+export const RETRY_ADVICE = 'fix its cause and retry it.';
+
+/** Gives the reason against an abort, but no ban: a failed task that holds up a migration to a third OCP needs one. */
+export const ABORT_WARNING = 'Avoid aborting it, because that OCP may then refuse the cluster.';
 
 /** Follows the request to start a takeover. */
-export const TAKEOVER_ADVICE = `If the takeover fails, fix its cause and retry it. ${ABORT_WARNING}`;
+export const TAKEOVER_ADVICE = `If the takeover fails, ${RETRY_ADVICE} ${ABORT_WARNING}`;
+
+/** Ends a step about an earlier takeover. It names no OCP, because the abort may have been in any. */
+export const ABORT_ADVICE = `${ABORT_WARNING} If it is already aborted, do the takeover below in another OCP, or ask OceanBase support to clear the entry.`;
 
 /** Formats the click as a clause. `ocp` is mrkdwn. */
 export function formatTakeoverClick(ocp: string): string {
@@ -57,25 +67,33 @@ export const HOST_TYPE_ADVICE = `Create the host type there under Hosts > Add Ho
 // Moving an OBProxy out ("Migrate an OBProxy cluster").
 
 export const PROXY_PROCEDURE_TITLE = 'How to move an OBProxy';
-/** In mrkdwn. Only the thread of a request that has recorded an OBProxy has those steps. */
+/** Points to the steps, in mrkdwn. Only the thread of a request that has recorded an OBProxy has them. */
 export const PROXY_PROCEDURE_REFERENCE = `*${PROXY_PROCEDURE_TITLE}*, at the top of the thread`;
 
+/** Follows a sentence about "an OBProxy". */
 export const RESTART_WARNING =
-  'Do not restart it between its move-out and its takeover, or applications lose the database.';
+  'Do not restart one between its move-out and its takeover, or applications lose the database.';
+
+const METADATA_WARNING = 'Do not move an OBProxy that may serve a metadata cluster.';
 
 /** Follows the advice to move an OBProxy that no request has recorded, and that therefore has no steps. */
-export const UNKNOWN_PROXY_ADVICE = `Do not move it while it may serve that OCP's metadata cluster. ${RESTART_WARNING}`;
+export const UNKNOWN_PROXY_ADVICE = `${METADATA_WARNING} ${RESTART_WARNING}`;
 
 /** Accompanies any task about an OBProxy through which the source may reach its own data. */
 export const METADATA_PROXY_ADVICE =
   'Do not move the OBProxy out while that OCP reaches its data through it. Ask OceanBase support how to give the OCP a separate connection.';
 
-/** Moveout asks only once it has ruled out a metadata cluster, and then gives the steps. */
+/** Holds an OBProxy back until Moveout has ruled out a metadata cluster. It then asks, and gives the steps. */
 export const UNCHECKED_PROXY_ADVICE = 'Do not move the OBProxy out until Moveout asks for that.';
 
 /** Gives {@link RESTART_WARNING} a paragraph of its own. */
 export function describeRestartRisk(proxies: readonly ProxySpec[]): Warning {
   return `*Do not restart ${formatProxies(proxies)} between the move-out and the takeover*, or applications lose the database.`;
+}
+
+/** Formats the precaution of step 1 of an OBProxy's procedure. */
+export function formatMetadataCheck(source: string): string {
+  return `Do not move it while OCP ${source} reaches its own data through it.`;
 }
 
 /** Formats step 4 of an OBProxy's procedure. */
@@ -92,13 +110,18 @@ export const CONSOLE_MOVE_OUT_WARNING =
 /**
  * Says how to move handed-off clusters out of the source. The caller must then send the reader to the takeover's steps.
  *
- * @param condition Begins the sentence with the click, such as `If OCP hz still lists it`.
+ * @param condition Begins the sentence with the click, such as `If OCP hz still manages it`.
  */
 export function formatHandOffMoveOut(condition: string, keys: readonly string[], spec: RequestSpec): string {
   const movingFirst = listProxiesMovingFirst(spec.proxies).filter(({ requestedClusters }) =>
     requestedClusters.some((key) => keys.includes(key)),
   );
-  const click = `open ${selectPlural(keys.length, 'the', 'each')} cluster in that OCP, and click Migrate Cluster. Make sure that no host is checked, because the takeover's steps say which to delete.`;
+  const clusters = selectPlural(
+    keys.length,
+    'the cluster in that OCP',
+    'each cluster in that OCP, a standby before its primary',
+  );
+  const click = `open ${clusters}, and click Migrate Cluster. Make sure that no host is checked. You delete hosts later, in the takeover's steps.`;
   const moveOut =
     movingFirst.length === 0
       ? `${condition}, ${click}`
@@ -137,7 +160,9 @@ function hasUnknownProxyLinks(keys: readonly string[], { migrations }: RequestSp
 /** Protects an OBProxy that Moveout cannot see. `proxies` are those that the request has recorded. */
 function formatRetention(proxies: readonly ProxySpec[] = []): string {
   const advice =
-    proxies.length === 0 ? UNKNOWN_PROXY_ADVICE : `Before you move it, read ${PROXY_PROCEDURE_REFERENCE}.`;
+    proxies.length === 0
+      ? UNKNOWN_PROXY_ADVICE
+      : `${METADATA_WARNING} Before you move any other, read ${PROXY_PROCEDURE_REFERENCE}.`;
   return `If an OBProxy there may serve the cluster, turn on Retain Cluster Information and keep the Moved Out record, or else move the OBProxy first. ${advice}`;
 }
 
@@ -146,16 +171,22 @@ function formatRetention(proxies: readonly ProxySpec[] = []): string {
 /**
  * Lists the three steps that leave a cluster with one OCP. Both OCPs are mrkdwn. The form swaps them by step number, so
  * each step may name only the OCP in which it is done.
+ *
+ * @param spec `undefined` if there is no request yet.
  */
 export function listReleaseOperations(
   releasingOcp: string,
   keepingOcp: string,
-  proxies?: readonly ProxySpec[],
+  spec?: RequestSpec,
 ): string[] {
+  const mayHaveStandby = spec?.migrations.some((clusters) => clusters.length > 1) ?? true;
   return [
     `Continue only if the OCP that keeps the cluster shows its hosts as online. In ${releasingOcp}, export the credentials of the cluster and any primary or standby of it, and write down their backup strategies. That OCP forgets them in the next step.`,
-    `Open each cluster there, a standby before its primary, and click Migrate Cluster. Make sure that no host is checked. ${formatRetention(proxies)}`,
-    `In ${keepingOcp}, take over any standby that is missing, import the credentials, and set up any missing backups.`,
+    `Open each cluster there, a standby before its primary, and click Migrate Cluster. Make sure that no host is checked. ${formatRetention(spec?.proxies)}`,
+    compact([
+      `In ${keepingOcp}, take over any standby that is missing, import the credentials, and set up any missing backups.`,
+      mayHaveStandby && TAKEOVER_ADVICE,
+    ]).join(' '),
   ];
 }
 
@@ -163,5 +194,5 @@ export function listReleaseOperations(
 
 /** Follows a sentence about the failed task. It has no markup. */
 export function formatOtherTaskAdvice(ocpName: string): string {
-  return `Open that task in OCP ${ocpName}'s Task Center, and first find out what it does: it may be a move-out, which ends the backups, or a deletion. Retry it only if that is wanted. Otherwise, roll it back.`;
+  return `Open that task in OCP ${ocpName}'s Task Center, and first find out what it does: it may be a move-out, which ends the backups, or a deletion. Retry it only if whoever started it still wants that. Otherwise, roll it back.`;
 }

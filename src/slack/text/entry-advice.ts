@@ -24,11 +24,15 @@ export function findEntryAdvice({ cause, kind }: Failure = {}): EntryAdvice | un
   if (kind === 'record-exists') {
     return {
       warning: "Do not delete the existing entry under Clusters: doing so can destroy the cluster's data.",
-      remedy:
-        'If that entry is a different cluster with the same name, yours needs another OCP. Only if it is a leftover that the OCP does not manage, ask OceanBase support how to clear it.',
+      remedy: formatNamesakeRemedy('yours needs another OCP, even for a manual takeover'),
     };
   }
   return cause && findClusterAdvice(cause);
+}
+
+/** Says what to do about an entry that may be a namesake or a leftover. `wayOut` is the clause for a namesake. */
+export function formatNamesakeRemedy(wayOut: string): string {
+  return `If that entry is a different cluster, ${wayOut}. Only if it is a leftover that the OCP does not manage, ask OceanBase support how to clear it.`;
 }
 
 /** Returns a value that is equal for failures with the same advice, so that a list gives that advice only once. */

@@ -5,10 +5,13 @@ import type { Problem } from '../../domain/status/problem.ts';
 import {
   isManagedTwice,
   isUnmanaged,
+  listManagingOcps,
+  listWaitingClusters,
   type RequestStatus,
   sortForTakeover,
 } from '../../domain/status/status.ts';
 import { formatTakeoverClick, formatThirdOcpMoveOut, TAKEOVER_ADVICE } from './console-operations.ts';
+import { formatNamesakeRemedy } from './entry-advice.ts';
 import { formatOcpLink } from './links.ts';
 import { formatClusters } from './lists.ts';
 import { compact } from './mrkdwn.ts';
@@ -42,53 +45,26 @@ export function describeTwoManagers(_: Problem, { view, status, formatButton }: 
     'Leave the cluster in only one OCP.',
     formatSteps(listReleaseSteps([source, target], view)),
     handOffButton &&
-      `To keep it in OCP ${source}, first choose ${handOffButton} from the ⋯ menu, or the migration resumes by itself. Then release it from OCP ${target} in the same way.`,
+      `To keep the cluster in OCP ${source}, first choose ${handOffButton} from the ⋯ menu, or the migration resumes by itself. Then release it from OCP ${target} in the same way.`,
   ]);
   return [['Two OCPs can run conflicting tasks on the cluster.'], [lines.join('\n')], DELETE_WARNING];
 }
 
 /** Explains that an OCP already has an entry for the cluster, which is in the way of a takeover. */
 export function describeExistingEntry(
-  { ocp, failure, isReturning, state }: ProblemWith<'record-exists'>,
-  {
-    status,
-    clusters,
-    names,
-    detail,
-    remedy,
-    ocpLink,
-    retry,
-    alternative,
-    alternativeButton,
-    formatButton,
-  }: ProblemPhrases,
+  problem: ProblemWith<'record-exists'>,
+  phrases: ProblemPhrases,
 ): Explanation {
-  // A Taking Over entry may be that of a running task, so it is not called old.
-  const mayBeRunning = failure?.cause?.code === 'stale-record' && failure.cause.status === 'taking-over';
-  // OCP may refuse a cluster because of a namesake, so only a record that Moveout has seen is called one.
-  const isKnownRecord = failure?.cause?.code === 'stale-record';
-  const obstacle = isKnownRecord
-    ? `still has an old record of ${names}`
-    : `already has an entry with the name of ${names}`;
-  const description = [
-    !mayBeRunning && `${ocpLink} ${obstacle}, so it cannot take the cluster over.`,
-    detail,
-  ];
+  const { ocp, failure, isReturning, state } = problem;
+  const { status, detail, remedy, retry, alternative, alternativeButton } = phrases;
+  const description = [formatObstacle(problem, phrases), detail];
 
   // Sending the cluster to the other OCP leaves the record alone. That is no way out for a cluster that is
   // returning to its source, because the other OCP has already failed to take it over.
   if (alternativeButton && !isReturning) return [description, [`Click ${alternativeButton}.`]];
 
-  if (!isKnownRecord) {
-    const handOffButton = formatButton('hand-off');
-    const otherOcp =
-      state === 'blocked'
-        ? 'For another OCP, cancel this request and submit a new one.'
-        : handOffButton &&
-          `For another OCP, choose ${handOffButton} from the ⋯ menu, and do its steps in that OCP instead.`;
-    const pairRule =
-      state !== 'blocked' && clusters.length > 1 && 'A standby must end up in the same OCP as its primary.';
-    return [description, [remedy, retry, alternative, otherOcp, pairRule]];
+  if (failure?.cause?.code !== 'stale-record') {
+    return [description, [formatNamesakeRemedy(formatWayPastNamesake(problem, phrases)), retry, alternative]];
   }
 
   // Outside the target, the entry blocks only because the approvers have not seen it.
@@ -97,6 +73,34 @@ export function describeExistingEntry(
     ocp !== status.target &&
     `If the task has ended and the cluster is not meant for OCP ${ocp}, you can also cancel this request and submit a new one.`;
   return [description, [remedy, retry, alternative, newRequest]];
+}
+
+/** Calls an entry old only if it is Moved Out. Any other may be a live namesake, or that of a running task. */
+function formatObstacle({ failure }: Problem, { names, ocpLink }: ProblemPhrases): string | undefined {
+  const cause = failure?.cause;
+  if (cause?.code !== 'stale-record')
+    return `${ocpLink} already has an entry with the cluster's name, so it cannot take the cluster over.`;
+  if (cause.status === 'taking-over') return undefined;
+  return `${ocpLink} still has an old record of ${names}, so it cannot take the cluster over.`;
+}
+
+/** Formats the clause that gets a cluster to another OCP than the one with its namesake. */
+function formatWayPastNamesake(
+  { ocp, state }: ProblemWith<'record-exists'>,
+  { status, clusters, formatButton }: ProblemPhrases,
+): string {
+  if (state === 'blocked') {
+    const timing =
+      listWaitingClusters(status).length > clusters.length ? ' once no other migration can start' : '';
+    return `cancel this request${timing}, and submit one with another target`;
+  }
+  if (clusters.some(({ management }) => listManagingOcps(management).includes(ocp))) {
+    return `ask OCP ${ocp}'s administrator to migrate that one, because your standby must join its primary`;
+  }
+
+  const handOffButton = formatButton('hand-off');
+  if (!handOffButton) return 'yours needs another OCP';
+  return `choose ${handOffButton} from the ⋯ menu, and do the takeover in an OCP other than ${ocp}`;
 }
 
 /** Says how to end the takeover in a third OCP for which a migration waits; `undefined` for any other problem. */
@@ -140,6 +144,6 @@ export function describeOtherOcp(_: Problem, { view, clusters, formatButton }: P
   }
 
   const keys = takenClusters.map(({ key }) => key);
-  const wayBack = `If not, ${formatThirdOcpMoveOut(taken, keys, view.spec)}`;
+  const wayBack = `If it should not stay, ${formatThirdOcpMoveOut(taken, keys, view.spec)} Then follow the request's card.`;
   return [description, [`${steps.join(' ')}\n${wayBack}`], DELETE_WARNING];
 }

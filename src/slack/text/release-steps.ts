@@ -15,7 +15,7 @@ import type { RequestView, ViewContext } from './view-context.ts';
 export function listReleaseSteps(ocpNames: readonly string[], view: RequestView): string[] {
   // If the approved target is among the OCPs, it keeps the cluster. After a rollback or a hand-off, however, the
   // approval no longer says where the operators want the cluster.
-  const { target, proxies } = view.spec;
+  const { target } = view.spec;
   const hasPlanChanged = view.status.decisions.some(
     ({ action }) => action === 'roll-back' || action === 'hand-off',
   );
@@ -24,7 +24,7 @@ export function listReleaseSteps(ocpNames: readonly string[], view: RequestView)
     return listReleaseOperations(
       links.join(' and '),
       `OCP ${target}, which keeps the cluster as approved`,
-      proxies,
+      view.spec,
     );
   }
   return listUndecidedReleaseSteps(ocpNames, view);
@@ -35,7 +35,7 @@ export function listUndecidedReleaseSteps(ocpNames: readonly string[], view: Req
   const links = ocpNames.map((name) => formatOcpLink(name, view));
   return [
     `Decide which OCP keeps the cluster: ${links.join(' or ')}.`,
-    ...listReleaseOperations('the other OCP', 'the OCP that keeps the cluster', view.spec.proxies),
+    ...listReleaseOperations('the other OCP', 'the OCP that keeps the cluster', view.spec),
   ];
 }
 
@@ -56,7 +56,7 @@ export function formatReleaseInForm(failure: Failure, context: ViewContext): str
     '*First run `/moveout doctor`.* If it says that both OCPs may be one server, stop: these steps would leave the cluster without an OCP.',
     `To keep the cluster in OCP ${manager}, do all three steps. Moveout does not remind you of the last one.`,
     formatSteps(listReleaseOperations(formatOcpLink(ocp, context), formatOcpLink(manager, context))),
-    `To keep it in OCP ${ocp} instead, do steps 1 and 2 in OCP ${manager}, and step 3 in OCP ${ocp}.`,
+    `To keep the cluster in OCP ${ocp} instead, do steps 1 and 2 in OCP ${manager}, and step 3 in OCP ${ocp}.`,
   ].join('\n');
 }
 
@@ -75,9 +75,7 @@ export function formatReleaseOnCard({ failure, state }: Problem, view: RequestVi
       : `first choose ${formatButtonReference('hand-off', view.status)} from the ⋯ menu`;
   return [
     `To keep the cluster in OCP ${manager}:`,
-    formatSteps(
-      listReleaseOperations(formatOcpLink(ocp, view), formatOcpLink(manager, view), view.spec.proxies),
-    ),
-    `To keep it in OCP ${ocp} instead, ${ending}, or the migration resumes by itself. Then run ${formatCode(`/moveout ${cluster}`)} for the steps.`,
+    formatSteps(listReleaseOperations(formatOcpLink(ocp, view), formatOcpLink(manager, view), view.spec)),
+    `To keep the cluster in OCP ${ocp} instead, ${ending}, or the migration resumes by itself. Then run ${formatCode(`/moveout ${cluster}`)} for the steps.`,
   ].join('\n');
 }

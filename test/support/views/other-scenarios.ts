@@ -425,6 +425,10 @@ export const OTHER_SCENARIOS = {
       locations: { ...builder.locateAll('source'), [primary]: 'both' },
     });
   },
+  'handed-off-half-moved'(builder) {
+    startMoveOut(builder).completeTask();
+    return handOffMigration(builder).check(STILL_IN_SOURCE, builder.clusterKeys.slice(1));
+  },
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': stallOnEmptySource,
   'source-emptied-without-target': { spec: NO_TARGET_SPEC, steps: stallOnEmptySource },

@@ -157,7 +157,9 @@ export function describeHandOff(view: RequestView): TextParts {
   const active = listActiveClusters(status);
   const names = formatClusters(active);
 
-  const isTakenOver = ({ management }: ClusterStatus) =>
+  const otherManager = findReleasableCause(findActiveStall(status)?.failure);
+  const isTakenOver = ({ key, management }: ClusterStatus) =>
+    key === otherManager?.cluster ||
     management.kind === 'elsewhere' ||
     (management.kind === 'managed' && management.ocps.some((ocpName) => ocpName !== status.source));
   const awaitingTakeover = active.filter((cluster) => !isTakenOver(cluster));
@@ -187,8 +189,11 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   // A hand-off is also the way to keep the cluster in the source, so the approved target is not assumed.
   const conflictingOcps = listConflictingOcps(status);
   if (conflictingOcps.length > 0) {
-    steps.push(...listUndecidedReleaseSteps(conflictingOcps, view));
-    if (awaitingTakeover.length === 0) return steps;
+    const releaseSteps = listUndecidedReleaseSteps(conflictingOcps, view);
+    if (awaitingTakeover.length === 0) return releaseSteps;
+
+    // The steps below replace the last one, because they lead to the takeover's whole procedure.
+    steps.push(...releaseSteps.slice(0, -1));
   } else if (operation?.taskId !== undefined) {
     steps.push(`Make sure that ${formatTaskLink({ ...operation, id: operation.taskId }, view)} finishes.`);
   }
@@ -196,7 +201,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   // A cluster that is not known to be unmanaged may still need its move-out, unless the release covers that.
   const maybeInSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
   if (maybeInSource.length > 0 && !conflictingOcps.includes(source)) {
-    const condition = `If ${formatOcpLink(source, view)} still lists ${formatClusters(maybeInSource)}`;
+    const condition = `If ${formatOcpLink(source, view)} still manages ${formatClusters(maybeInSource)}`;
     const keys = maybeInSource.map(({ key }) => key);
     steps.push(formatHandOffMoveOut(condition, keys, view.spec));
   }
@@ -209,10 +214,13 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
     const destination =
       elsewhere.length > 0 ? `the OCP that manages ${formatClusters(elsewhere)}` : chosenOcp;
     steps.push(
-      `If no OCP lists ${formatClusters(sortForTakeover(awaitingTakeover))}${formatRecordRule(view.spec)}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster.`,
+      `If no OCP manages ${formatClusters(sortForTakeover(awaitingTakeover))}${formatRecordRule(view.spec)}, run \`/moveout status\`. Then follow the numbered steps under *Follow-ups* in the thread, for the takeover in ${destination}. They appear once Moveout has seen that no OCP has the cluster, which can take a few minutes.`,
     );
   }
 
+  if (conflictingOcps.length > 0) {
+    steps.push('In the OCP that keeps the cluster, import the credentials.');
+  }
   steps.push(`Set up any missing backups of ${formatClusters(active)}. A takeover does not restore them.`);
   return steps;
 }

@@ -6,6 +6,7 @@ import type { RequestSpec } from '../../../../src/domain/events/events.ts';
 import { chooseProxyTask, listAwaitedClusters } from '../../../../src/domain/status/proxy-status.ts';
 import { createStatusReport } from '../../../../src/domain/status/report.ts';
 import type { ClusterPhase } from '../../../../src/domain/status/status.ts';
+import { listStrayPrimaries } from '../../../../src/domain/status/status.ts';
 import { buildExampleHost } from '../../../support/domain/clusters.ts';
 import { PROXY } from '../../../support/domain/proxies.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
@@ -14,8 +15,10 @@ import {
   buildClusterWithOwnHost,
   GRACE,
   PAYMENTS,
+  REPLICA,
   THREE_MIGRATIONS,
 } from '../../../support/domain/requests.ts';
+import { PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 const moveOut = (spec?: Partial<RequestSpec>) => buildRequest(spec).approve().moveOut();
 const handOff = (spec?: Partial<RequestSpec>) => moveOut(spec).end('handed-off');
@@ -168,5 +171,36 @@ describe('the task that was unfinished at a hand-off', () => {
       .check({ ocps }).status;
 
     expect(takeover.unfinishedTasks.map(({ id }) => id)).toEqual(ids);
+  });
+});
+
+describe('the primary of a handed-off pair', () => {
+  it.each<{ title: string; target?: string; primary: string[]; standby?: string[]; isStray: boolean }>([
+    { title: 'is stray in the source', target: 'sh', primary: ['hz'], isStray: true },
+    { title: 'is stray in a third OCP', target: 'sh', primary: ['bj'], isStray: true },
+    {
+      title: 'is not stray while the target is one of its managers',
+      target: 'sh',
+      primary: ['hz', 'sh'],
+      isStray: false,
+    },
+    { title: 'is not stray while it awaits its own takeover', target: 'sh', primary: [], isStray: false },
+    {
+      title: 'is not stray if its standby awaits no takeover',
+      target: 'sh',
+      primary: ['hz'],
+      standby: ['hz'],
+      isStray: false,
+    },
+    { title: 'is stray in the source of a plain move-out', primary: ['hz'], isStray: true },
+    { title: 'is not stray in any other OCP after a plain move-out', primary: ['bj'], isStray: false },
+  ])('$title', ({ target, primary, standby = [], isStray }) => {
+    const builder = buildRequest({ ...PAYMENTS_WITH_STANDBY, target })
+      .approve()
+      .moveOut()
+      .end('handed-off');
+    builder.check({ ocps: primary }, [PAYMENTS]).check({ ocps: standby }, [REPLICA]);
+
+    expect(listStrayPrimaries(builder.status).map(({ key }) => key)).toEqual(isStray ? [PAYMENTS] : []);
   });
 });

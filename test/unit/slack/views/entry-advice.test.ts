@@ -10,9 +10,9 @@ import { PAYMENTS } from '../../../support/domain/requests.ts';
 import { buildExample, type ExampleName, type Size } from '../../../support/views/example-requests.ts';
 
 describe("an OCP's objection that it already has the cluster, which may be about a namesake,", () => {
-  it('has only a leftover cleared', () => {
+  it('leads to OceanBase support only for a leftover', () => {
     expect(formatPlainFailure({ kind: 'record-exists' })).toMatch(
-      /different cluster.* another OCP\. Only if .* leftover/,
+      /different cluster.* another OCP.* Only if .* leftover/,
     );
   });
 
@@ -30,9 +30,15 @@ describe("an OCP's objection that it already has the cluster, which may be about
       action: 'Click *Return',
     },
     {
-      state: 'once no return is possible',
+      state: 'once the target has the primary',
       name: 'last-takeover-meets-namesake',
       size: 'pair',
+      action: 'Then click *Retry',
+    },
+    {
+      state: 'while a return is an override',
+      name: 'target-down-with-old-record',
+      size: 'single',
       action: 'choose *Stop and Finish Manually*',
     },
   ])('names what the card can do $state, and calls nothing an old record', ({ name, size, action }) => {
@@ -56,7 +62,7 @@ describe('the release steps', () => {
       const dialog = JSON.stringify(renderConfirmation('hand-off', buildExample(name, 'pair').view));
 
       expect(dialog).toContain('Decide which OCP keeps');
-      expect(dialog).not.toMatch(/as approved|still lists|takeover in <https/);
+      expect(dialog).not.toMatch(/as approved|still manages|takeover in <https/);
     },
   );
 });
