@@ -39,7 +39,7 @@ function listEntries({
 
 /** @param entries Those of one OCP, the oldest first. */
 function findLatestFailure(entries: readonly RequestLogEntry[]): FailedTakeover | undefined {
-  const index = entries.findLastIndex(isResultOfOcp);
+  const index = entries.findLastIndex(isOcpWideResult);
   const latest = entries[index];
   if (latest?.kind !== 'failed') return undefined;
 
@@ -53,7 +53,7 @@ function findLatestFailure(entries: readonly RequestLogEntry[]): FailedTakeover 
 }
 
 /** A wrong database password or an offline host concerns one cluster, and says nothing about the OCP. */
-function isResultOfOcp(entry: TakeoverLogEntry): boolean {
+function isOcpWideResult(entry: TakeoverLogEntry): boolean {
   if (entry.kind !== 'failed') return entry.kind === 'succeeded';
 
   const { failure, subtasks = [] } = entry;

@@ -6,7 +6,10 @@ import type { FailedSubtask, Failure } from '../failure/failure.ts';
 import type { Migration } from '../migration/migration.ts';
 
 type TakeoverChange =
-  /** `started` includes a retry of the task. `seen` means that the OCP was found to manage the cluster. */
+  /**
+   * `started` includes a retry, and tells a task's new failure from a repeated report. `seen` means that the OCP was
+   * found to manage the cluster.
+   */
   | { readonly kind: 'started' | 'succeeded' | 'seen' }
   | {
       readonly kind: 'failed';

@@ -47,12 +47,12 @@ function deriveBackupLack(subject: CheckSubject, ocpNames: readonly string[]): L
   // Moveout creates nothing while a third OCP has a cluster of the migration.
   const isThirdOcpInvolved = ocpNames.length === 0 || Object.values(knownLocations).includes('other');
   if (destination === 'none' || isThirdOcpInvolved || !hasSavedSettings(subject.migration, key)) {
-    return rateLoss(missing, 'backups-off');
+    return classifyMissing(missing, 'backups-off');
   }
 
   // In the last step, OCP may have accepted a strategy that Moveout has not seen or stored yet.
   const isRecreating = isEveryClusterIn(destination, knownLocations);
-  return rateLoss(missing, isRecreating ? 'backups-unknown' : 'backups-pending');
+  return classifyMissing(missing, isRecreating ? 'backups-unknown' : 'backups-pending');
 }
 
 /** Moveout saves the settings only before a move-out of its own, but then also for the clusters that follow. */
@@ -75,7 +75,7 @@ export function deriveCheckedLack(subject: CheckSubject, followUps: readonly Fol
 
   if (kinds.includes('unmanaged') || kinds.includes('location-unknown')) return 'ocp';
   if (kinds.includes('backups-off')) return 'backups-off';
-  if (kinds.includes('backup-setup')) return rateLoss(listExpectedStrategies(subject), 'backups-off');
+  if (kinds.includes('backup-setup')) return classifyMissing(listExpectedStrategies(subject), 'backups-off');
   return kinds.includes('backups-unknown') ? 'backups-unknown' : undefined;
 }
 
@@ -88,7 +88,7 @@ function listExpectedStrategies({ request, migration, clusterSpec }: CheckSubjec
 }
 
 /** Returns `lack` only if a missing strategy is known to have existed. One that the source did not report may not. */
-function rateLoss(missing: readonly PreviousStrategy[], lack: Lack): Lack | undefined {
+function classifyMissing(missing: readonly PreviousStrategy[], lack: Lack): Lack | undefined {
   if (missing.length === 0) return undefined;
   return missing.some(({ summary }) => summary !== undefined) ? lack : 'backups-unknown';
 }

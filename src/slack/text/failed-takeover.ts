@@ -19,7 +19,7 @@ const CAUSES: Partial<Record<FailureKind, string>> = {
   'decryption-failed': 'OCP could not decrypt a password.',
 };
 
-/** The warning is stored, so it does not call the takeover the last one, and stays true once the cause is fixed. */
+/** Words the failure as a past fact, because the stored warning must stay true once the cause is fixed. */
 export function describeFailedTakeover(warning: FailedTakeover, { hours }: RequestSpec): Warning {
   const { ocp, cluster, requestId, at } = warning;
   const time = formatFullTime(at, hours ?? { timezone: 'UTC' });

@@ -19,7 +19,7 @@ import { type FormField, type FormModel, getFormTakeoverPrompts } from '../model
 const OWN_PASSWORDS_BLOCK_ID = 'own-passwords';
 const NO_PROXY_BLOCK_ID = 'no-proxy';
 
-/** That is the stored password, or else the password command's. A takeover may need none for proxyro@sys. */
+/** An empty field stands for the stored password, or else the password command's. proxyro@sys may have neither. */
 const CORRECTION_HINT = 'If you leave this empty, Moveout uses the password that it has, if any.';
 
 /** The text of the checkbox that gives each cluster its own password inputs. */
