@@ -146,7 +146,7 @@ const OPERATIONS: readonly OperationCase[] = [
     request: /Task \d+ for .* has failed/,
     precautions: [
       /find out .*what it does/,
-      /a move-out, which ends the backups, or a deletion/,
+      /a deletion, or a move-out, which leaves the cluster without an OCP or backups/,
       /Retry it only if .* Otherwise, roll it back/,
     ],
   },
@@ -158,7 +158,7 @@ const OPERATIONS: readonly OperationCase[] = [
   },
   {
     operation: 'Migrate Cluster for a pair',
-    request: /open each cluster/i,
+    request: /open each (of these )?cluster/i,
     precautions: [/a standby before its primary/],
   },
   {

@@ -119,7 +119,7 @@ export function formatHandOffMoveOut(condition: string, keys: readonly string[],
   const clusters = selectPlural(
     keys.length,
     'the cluster in that OCP',
-    'each cluster in that OCP, a standby before its primary',
+    'each of these clusters in that OCP, a standby before its primary',
   );
   const click = `open ${clusters}, and click Migrate Cluster. Make sure that no host is checked. You delete hosts later, in the takeover's steps.`;
   const moveOut =
@@ -194,5 +194,5 @@ export function listReleaseOperations(
 
 /** Follows a sentence about the failed task. It has no markup. */
 export function formatOtherTaskAdvice(ocpName: string): string {
-  return `Open that task in OCP ${ocpName}'s Task Center, and first find out what it does: it may be a move-out, which ends the backups, or a deletion. Retry it only if whoever started it still wants that. Otherwise, roll it back.`;
+  return `Open that task in OCP ${ocpName}'s Task Center, and first find out what it does: it may be a deletion, or a move-out, which leaves the cluster without an OCP or backups. Retry it only if whoever started it still wants that. Otherwise, roll it back.`;
 }

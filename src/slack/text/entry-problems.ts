@@ -95,7 +95,7 @@ function formatWayPastNamesake(
     return `cancel this request${timing}, and submit one with another target`;
   }
   if (clusters.some(({ management }) => listManagingOcps(management).includes(ocp))) {
-    return `ask OCP ${ocp}'s administrator to migrate that one, because your standby must join its primary`;
+    return `ask OCP ${ocp}'s administrator to migrate that one, and not your own primary, which the standby must join`;
   }
 
   const handOffButton = formatButton('hand-off');

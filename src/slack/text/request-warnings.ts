@@ -116,7 +116,7 @@ function formatSharedHosts(spec: RequestSpec, maxNames: number): string[] {
 function describeUnknownProxies({ migrations, keepClusterInfo }: RequestSpec): Warning | undefined {
   const unretained = migrations.flat().filter(({ type }) => !keepClusterInfo || type === 'STANDBY');
   if (!unretained.some(({ hasUnknownProxyLinks }) => hasUnknownProxyLinks)) return undefined;
-  return `*OCP did not report the linked OBProxies.* Applications that connect through an OBProxy may lose their connection unless that OBProxy is moved out first. ${UNKNOWN_PROXY_ADVICE}`;
+  return `*OCP did not report the linked OBProxies.* Applications that connect through an OBProxy may lose their connection unless that OBProxy is moved out first. ${UNKNOWN_PROXY_ADVICE} Take it over after its clusters. Moveout does not remind you.`;
 }
 
 /** Warns about the OBProxies that also serve a metadata cluster, or another cluster outside the request. */

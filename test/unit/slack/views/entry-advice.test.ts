@@ -6,8 +6,11 @@ import { formatReleaseInForm } from '../../../../src/slack/text/release-steps.ts
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { renderConfirmation } from '../../../../src/slack/views/modals/confirmation.ts';
 import { formatChecklist } from '../../../../src/slack/views/thread/timeline.ts';
-import { PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, buildClusterWithOwnHost, PAYMENTS } from '../../../support/domain/requests.ts';
 import { buildExample, type ExampleName, type Size } from '../../../support/views/example-requests.ts';
+import { STILL_IN_SOURCE } from '../../../support/views/example-steps.ts';
+import { createSnapshotView } from '../../../support/views/memory-thread.ts';
 
 describe("an OCP's objection that it already has the cluster, which may be about a namesake,", () => {
   it('leads to OceanBase support only for a leftover', () => {
@@ -71,4 +74,25 @@ it('suggests no particular OCP after an abort, which may have been in the source
   expect(formatChecklist(buildExample('handed-off-after-abort').view).text).toContain(
     'in another OCP, or ask',
   );
+});
+
+describe("a handed-off standby's steps, while its primary is in the source,", () => {
+  it.each([
+    { title: "point to the primary's move-out while that is a follow-up", isClosed: false },
+    { title: 'offer no move-out once Moveout has stopped watching the primary', isClosed: true },
+  ])('$title', ({ isClosed }) => {
+    const pair = [buildClusterWithOwnHost(2, 'replica', 'STANDBY'), buildClusterSpec()];
+    const builder = buildRequest({ migrations: [pair] })
+      .approve()
+      .startTask('move-out')
+      .completeTask();
+    builder.end('handed-off').check({ ocps: [] }).check(STILL_IN_SOURCE, [PAYMENTS]);
+    if (isClosed) builder.closeFollowUps({ kind: 'hand-off' });
+
+    const { text } = formatChecklist(createSnapshotView(builder.request, builder));
+
+    expect(text).toMatch(/last seen in OCP hz.*its standby over there/);
+    expect(/task below[\s\S]*Migrate Cluster/.test(text)).toBe(!isClosed);
+    expect(text.includes('new request')).toBe(isClosed);
+  });
 });
