@@ -79,6 +79,51 @@ const CASES: readonly Case[] = [
     expected: [{ stage: 'task', subtask: 'Install agent' }],
   },
   {
+    title: 'counts a failed task without a failed subtask',
+    requests: [
+      moveOut()
+        .startTask('takeover')
+        .stall({ ...CLOCK_STALL, task: { prohibitRollback: true, subtasks: [] } }),
+    ],
+    expected: [CLOCK_FAILURE],
+  },
+  {
+    title: 'counts a task that fails once a wrong password is corrected',
+    requests: [
+      moveOut()
+        .stall({ reason: 'rejected', failure: { kind: 'wrong-password' } })
+        .chooseRecovery('retry')
+        .startTask('takeover')
+        .stall(CLOCK_STALL),
+    ],
+    expected: [CLOCK_FAILURE],
+  },
+  {
+    title: 'ignores the failed rollback of a move-out',
+    requests: [
+      buildRequest()
+        .approve()
+        .startTask('move-out')
+        .stall({ reason: 'task-failed' })
+        .chooseRecovery('roll-back')
+        .stall({ reason: 'task-failed' }),
+    ],
+    expected: [],
+  },
+  {
+    title: 'counts the refused return of a standby whose primary is still in the source',
+    requests: [
+      buildRequest({ migrations: [BOTH_SPECS] })
+        .approve()
+        .startTask('move-out')
+        .completeTask()
+        .stall({ reason: 'rejected' })
+        .chooseRecovery('roll-back')
+        .stall({ reason: 'rejected' }),
+    ],
+    expected: [{ ocp: 'hz', cluster: PAYMENTS }],
+  },
+  {
     title: 'counts a refused call',
     requests: [moveOut().send('takeover').rejectOperation({ code: 'OBE10001' })],
     expected: [{ stage: 'refusal', errorCode: 'OBE10001' }],

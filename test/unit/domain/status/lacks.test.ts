@@ -155,6 +155,13 @@ describe('a cluster without a target', () => {
   it.each<{ title: string; builder: RequestBuilder; lack?: Lack }>([
     { title: 'lacks an OCP until its takeover', builder: approvePlain().migrate(), lack: 'ocp' },
     {
+      title: 'is promised no backups if the source takes it back during its move-out',
+      builder: approvePlain()
+        .moveOut()
+        .observe({ locations: { [PAYMENTS]: 'source' } }),
+      lack: 'backups-off',
+    },
+    {
       title: 'lacks its backups after a confirmed takeover',
       builder: approvePlain([STRATEGY, UNREAD_STRATEGY]).migrate().closeFollowUps({ kind: 'unmanaged' }),
       lack: 'backups-off',
