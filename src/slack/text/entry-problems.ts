@@ -78,8 +78,9 @@ export function describeExistingEntry(
 /** Calls an entry old only if it is Moved Out. Any other may be a live namesake, or that of a running task. */
 function formatObstacle({ failure }: Problem, { names, ocpLink }: ProblemPhrases): string | undefined {
   const cause = failure?.cause;
-  if (cause?.code !== 'stale-record')
+  if (cause?.code !== 'stale-record') {
     return `${ocpLink} already has an entry with the cluster's name, so it cannot take the cluster over.`;
+  }
   if (cause.status === 'taking-over') return undefined;
   return `${ocpLink} still has an old record of ${names}, so it cannot take the cluster over.`;
 }
