@@ -176,7 +176,7 @@ describe.each(CASES)('after $title', ({ hasSingleOcp, leaveSource, before, after
       // The other views describe the whole request, so they name the cluster that still needs someone.
       const { card, status, history } = await readViews(trial);
       for (const text of [card, status, history]) {
-        expect.soft(text).toMatch(/takeover needed for billing|Take over billing|billing has no monitoring/);
+        expect.soft(text).toMatch(/takeover needed for billing|Take over billing|billing awaits a manual/);
         expect.soft(text).not.toMatch(/takeover needed for payments|Take over payments|billing migrated/);
       }
     }));
