@@ -7,13 +7,14 @@ import PQueue from 'p-queue';
 import pTimeout from 'p-timeout';
 import { getErrorCode, StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
-import { createLease, type LeaseOptions, type LeaseStore } from '../lease.ts';
+import { createLease, type Lease, type LeaseOptions, type LeaseStore } from '../lease.ts';
 import type { StorageHandle } from '../storage-handle.ts';
 import { createLeaseNotHeldError, StorageUnavailableError, withWriteVerification } from './backend.ts';
 
 type SqlValues = (string | number | Uint8Array)[];
 
-const TABLE_OPTIONS = 'default charset = utf8mb4 collate = utf8mb4_bin';
+/** A server's default engine may lack the row locks that keep a former leader from writing. */
+const TABLE_OPTIONS = 'engine = InnoDB default charset = utf8mb4 collate = utf8mb4_bin';
 const CREATE_SQL_BY_TABLE = {
   moveout_file: `create table if not exists moveout_file (path varchar(100) primary key, content longblob not null) ${TABLE_OPTIONS}`,
   moveout_lease: `create table if not exists moveout_lease
@@ -30,7 +31,7 @@ export function openMysqlStorage(url: string, options: LeaseOptions): StorageHan
   const holderId = randomUUID();
   const lease = createLease(createMysqlLeaseStore(withConnection, holderId, options.mark), options);
   return {
-    backend: withWriteVerification(createMysqlBackend(withConnection, holderId, toDisplayUrl(url))),
+    backend: withWriteVerification(createMysqlBackend(withConnection, lease, holderId, toDisplayUrl(url))),
     lease,
     async close() {
       try {
@@ -45,6 +46,7 @@ export function openMysqlStorage(url: string, options: LeaseOptions): StorageHan
 /** Creates a backend that keeps each file in a row of `moveout_file`. Writes fail unless `holderId` has the lease. */
 function createMysqlBackend(
   withConnection: ConnectionRunner,
+  lease: Lease,
   holderId: string,
   location: string,
 ): StorageBackend {
@@ -81,6 +83,10 @@ function createMysqlBackend(
   const query = (sql: string, values: SqlValues) =>
     withConnection(async (connection) => {
       if (isCommitInDoubt) await lockLease(connection);
+
+      // Nobody else locks, because a standby would wait behind a dead leader, and a backup may have only SELECT.
+      // `isHeld` would not do: after an outage, writes succeed before the lease has been renewed.
+      if (lease.hasBeenHeld()) return queryPrimary(connection, sql, values);
       return queryRows(connection, sql, values);
     });
 
@@ -187,6 +193,17 @@ async function queryRows(
   return rows;
 }
 
+/**
+ * Runs a `select` with a lock, which ends at once in autocommit. That forces a strong read on OceanBase, and a proxy that
+ * splits reads sends it to the primary if `for update` comes last. A read-only server refuses locks, and is read plainly.
+ */
+function queryPrimary(connection: Connection, sql: string, values: SqlValues): Promise<RowDataPacket[]> {
+  return queryRows(connection, `${sql} for update`, values).catch((error: unknown) => {
+    if (!READ_ONLY_ERRNOS.includes(getErrno(error))) throw error;
+    return queryRows(connection, sql, values);
+  });
+}
+
 /** Removes the password and the options, which may contain a private key. */
 function toDisplayUrl(text: string): string {
   const { protocol, username, host, pathname } = new URL(text);
@@ -260,8 +277,8 @@ function openSession(
       // The connection may hang or be in the middle of a transaction, so it is not used again.
       dropConnection();
 
-      const { errno = 0 }: Partial<QueryError> = error instanceof Error ? error : {};
-      if (RETRYABLE_ERRNOS.includes(errno) && retriesLeft > 0) return runWithRetries(work, retriesLeft - 1);
+      const isRetryable = RETRYABLE_ERRNOS.includes(getErrno(error));
+      if (isRetryable && retriesLeft > 0) return runWithRetries(work, retriesLeft - 1);
 
       if (error instanceof StorageError || isProgrammingError(error)) throw error;
       throw toStorageError(error);
@@ -274,6 +291,12 @@ function openSession(
   };
 }
 
+/** Returns 0 for an error without a number, such as a timeout. */
+function getErrno(error: unknown): number {
+  const { errno = 0 }: Partial<QueryError> = error instanceof Error ? error : {};
+  return errno;
+}
+
 /** Driver and network errors are plain `Error`s or have a `code`, which distinguishes them from bugs. */
 function isProgrammingError(error: unknown): boolean {
   return (error instanceof TypeError || error instanceof ReferenceError) && !('code' in error);
@@ -282,7 +305,8 @@ function isProgrammingError(error: unknown): boolean {
 /** MySQL 8 rejects most logins without TLS, and then gives a wrong password the same error. */
 const TLS_REQUIRED_CODES = ['PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED', 'ER_SECURE_TRANSPORT_REQUIRED'];
 const EXPIRED_PASSWORD_CODES = ['ER_MUST_CHANGE_PASSWORD', 'ER_MUST_CHANGE_PASSWORD_LOGIN'];
-const READ_ONLY_CODES = ['ER_OPTION_PREVENTS_STATEMENT', 'ER_READ_ONLY_MODE'];
+/** A read-only server, transaction, storage engine or schema, and an OceanBase standby tenant. */
+const READ_ONLY_ERRNOS = [1290, 1792, 1836, 3989, 4688];
 /** These end when the load does, although the last two have the SQLSTATE of a rejected statement. */
 const LIMIT_CODES = ['ER_CON_COUNT_ERROR', 'ER_TOO_MANY_USER_CONNECTIONS', 'ER_USER_LIMIT_REACHED'];
 /** MySQL's number and MariaDB's. The driver gives the latter the name of an unrelated MySQL error. */
@@ -291,18 +315,21 @@ const LOCKED_ACCOUNT_ERRNOS = [3118, 4151];
 /** Converts a driver error. One that may be transient becomes a {@link StorageUnavailableError}. */
 function toStorageError(error: unknown): StorageError {
   const details: Partial<QueryError> = error instanceof Error ? error : {};
-  const { code = 'no response', errno = 0, sqlState = '' } = details;
+  const { errno = 0, sqlState = '' } = details;
+  // The driver has no names for most of OceanBase's errors.
+  const code = details.code ?? (errno === 0 ? 'no response' : `error ${errno}`);
+
   const rejection = formatRejection(code, errno, sqlState);
   if (rejection !== undefined) return new StorageError(rejection, { cause: error });
-  return new StorageUnavailableError(formatOutage(code), { cause: error });
+  return new StorageUnavailableError(formatOutage(code, errno), { cause: error });
 }
 
 /** Explains an error that may be transient. A server is also read-only for a while during a failover. */
-function formatOutage(code: string): string {
+function formatOutage(code: string, errno: number): string {
   if (LIMIT_CODES.includes(code)) {
     return `Moveout's database has reached a limit on connections or queries (${code}). Raise that limit for the server, or for the user in MOVEOUT_DATABASE_URL.`;
   }
-  if (READ_ONLY_CODES.includes(code)) {
+  if (READ_ONLY_ERRNOS.includes(errno)) {
     return `Moveout's database is read-only (${code}). Make it writable, or put the primary server in MOVEOUT_DATABASE_URL.`;
   }
   const advice = /SSL|CERT/.test(code)

@@ -9,7 +9,7 @@ import { tmpdir, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { createConnection } from 'mysql2/promise';
+import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { type WatchedProcess, watchProcess } from '../process/bot-process.ts';
 import { findFreePort } from '../system/free-port.ts';
 import { waitUntil } from '../system/wait-until.ts';
@@ -52,12 +52,21 @@ export const MARIADB: DatabaseEngine = {
     const args = [...buildServerArgs(directory), '--auth-root-authentication-method=normal'];
     await promisify(execFile)('mariadb-install-db', args, { env });
   },
-  start(directory, port) {
-    return watchProcess(
-      spawn('mariadbd', [...buildServerArgs(directory), ...buildNetworkArgs(directory, port)], { env }),
-    );
-  },
+  start: (directory, port) => spawnMariaDb(directory, port, []),
 };
+
+/** Returns a MariaDB whose server starts with these additional arguments. */
+export function configureMariaDb(args: readonly string[]): DatabaseEngine {
+  return { ...MARIADB, start: (directory, port) => spawnMariaDb(directory, port, args) };
+}
+
+function spawnMariaDb(directory: string, port: number, args: readonly string[]): WatchedProcess {
+  return watchProcess(
+    spawn('mariadbd', [...buildServerArgs(directory), ...buildNetworkArgs(directory, port), ...args], {
+      env,
+    }),
+  );
+}
 
 function buildServerArgs(directory: string): string[] {
   return [
@@ -120,9 +129,10 @@ export async function startDatabase(engine: DatabaseEngine) {
   await engine.prepare(directory);
   const root = { host: '127.0.0.1', port, user: 'root' };
 
-  async function query(sql: string): Promise<void> {
+  async function query(sql: string): Promise<RowDataPacket[]> {
     const connection = await createConnection(root);
-    await connection.query(sql).finally(() => connection.destroy());
+    const [rows] = await connection.query<RowDataPacket[]>(sql).finally(() => connection.destroy());
+    return rows;
   }
   async function start(): Promise<WatchedProcess> {
     // A killed server leaves a stale PID file behind.
@@ -143,6 +153,7 @@ export async function startDatabase(engine: DatabaseEngine) {
   let databaseCount = 0;
   return {
     folder: directory,
+    port,
     query,
     /** Creates an empty database and returns its URL. */
     async createDatabase(): Promise<string> {

@@ -117,6 +117,7 @@ export function createBot(world: Surroundings) {
             while (!storage.isReachable()) await sleep(SECOND);
           },
           isHeld: () => storage.isLeaseHeld(),
+          hasBeenHeld: () => true,
           release: async () => undefined,
         },
         close: async () => undefined,

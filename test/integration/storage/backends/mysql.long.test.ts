@@ -1,5 +1,9 @@
 /** The MySQL backend against real servers: the contracts of every backend, and what only a database can get wrong. */
+import { createConnection } from 'mysql2/promise';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { takeSnapshot } from '../../../../src/storage/backup/snapshot.ts';
+import { openRequestStore, verifyRequests } from '../../../../src/storage/request-store.ts';
+import { buildRequestedEvent } from '../../../support/domain/requests.ts';
 import {
   describeStorageContract,
   openAsLeader,
@@ -22,6 +26,18 @@ describeDatabase(MARIADB, (getServer) => {
     await query("alter user rotated@localhost identified by 'new'");
 
     await expect(backend.read('a')).rejects.toThrow('user name and password');
+  });
+
+  it("creates InnoDB tables even if the server's default engine has no transactions", async () => {
+    const { createDatabase, query } = getServer();
+    await query('set global default_storage_engine = MyISAM');
+    onTestFinished(async () => void (await query('set global default_storage_engine = InnoDB')));
+    const url = await createDatabase();
+
+    await openAsLeader(url);
+
+    const tables = await query(`show table status from ${new URL(url).pathname.slice(1)}`);
+    expect(tables).toMatchObject([{ Engine: 'InnoDB' }, { Engine: 'InnoDB' }]);
   });
 
   // One engine is enough for these, and MariaDB creates a user and grants its privileges in one statement.
@@ -118,6 +134,60 @@ function testEveryEngine(getServer: () => DatabaseServer): void {
 
       await expect(backend.write('a', 'new')).rejects.toMatchObject({ code: 'storage-failed' });
       expect(await backend.read('a')).toBeUndefined();
+    });
+  });
+
+  describe('a request that a leader with the documented grants has stored', () => {
+    const ID = 'MO-AAAAAA';
+    let userCount = 0;
+
+    /** Returns the URL for a new user. It has no password, for which MySQL would demand TLS. */
+    async function createUser(rootUrl: string, privileges: string): Promise<string> {
+      userCount += 1;
+      const name = `user${userCount}`;
+      const database = new URL(rootUrl).pathname.slice(1);
+      await getServer().query(`create user ${name}@'127.0.0.1'`);
+      await getServer().query(`grant ${privileges} on ${database}.* to ${name}@'127.0.0.1'`);
+      return rootUrl.replace('root', name);
+    }
+
+    async function storeRequest() {
+      const url = await createDatabase();
+      const { backend } = await openAsLeader(await createUser(url, 'create, select, insert, update, delete'));
+      const store = await openRequestStore(backend);
+      await store.open(ID, buildRequestedEvent());
+      return { url, store };
+    }
+
+    it('can be backed up and verified with SELECT alone', async () => {
+      const { url } = await storeRequest();
+
+      const { backend } = await openTestStorage(await createUser(url, 'select'));
+
+      expect([...(await takeSnapshot(backend)).keys()]).toEqual([`active/${ID}.json`, 'version']);
+      expect(await verifyRequests(backend)).toEqual({ requests: 1, problems: [] });
+    });
+
+    it("can be read by a standby while a dead leader's transaction locks it", async () => {
+      const { url } = await storeRequest();
+      const deadLeader = await createConnection(url);
+      onTestFinished(() => deadLeader.destroy());
+      await deadLeader.beginTransaction();
+      await deadLeader.query('select * from moveout_file for update');
+
+      const { backend } = await openTestStorage(url);
+
+      expect(await verifyRequests(backend)).toEqual({ requests: 1, problems: [] });
+    });
+
+    it('is still listed by that leader while the server is read-only', async () => {
+      const { store } = await storeRequest();
+
+      await getServer().query('set global read_only = 1');
+      onTestFinished(async () => void (await getServer().query('set global read_only = 0')));
+
+      await expect(store.saveCursor(ID, { postedSeq: 1 })).rejects.toThrow('read-only');
+      expect(await store.listActive()).toMatchObject([{ id: ID }]);
     });
   });
 

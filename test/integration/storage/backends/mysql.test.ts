@@ -147,6 +147,9 @@ describe("a server's error", () => {
     // A server is read-only for a while during a failover.
     { cause: 'the read-only option', errno: 1290, sqlState: 'HY000', advice: /read-only/ },
     { cause: 'read-only mode', errno: 1836, sqlState: 'HY000', advice: /read-only/ },
+    // The driver has no names for these.
+    { cause: "OceanBase's startup", errno: 8001, sqlState: '08004', advice: /\(error 8001\)/ },
+    { cause: "OceanBase's error 4669", errno: 4669, sqlState: 'HY000', advice: /\(error 4669\)/ },
     { cause: 'a deadlock at every attempt', errno: 1213, sqlState: '40001', advice: /DEADLOCK/ },
     { cause: "the server's connection limit", errno: 1040, sqlState: '08004', advice: /limit/ },
     { cause: "the user's connection limit", errno: 1203, sqlState: '42000', advice: /limit/ },
@@ -197,6 +200,78 @@ describe('a list', () => {
 
     expect(await backend.list('active')).toEqual(['a']);
     expect(lastSql['list files']).toMatch(/like 'active\/%' order by path$/);
+  });
+});
+
+describe('a read or a list', () => {
+  /** Opens the database as its leader, and forgets the statements that this took. */
+  async function openAsLeader(script: Parameters<typeof openScripted>[0] = {}) {
+    const storage = await openScripted(script, { ttlSeconds: 600 });
+    await storage.lease.acquire(CALLBACKS);
+    storage.received.length = 0;
+    return storage;
+  }
+
+  it("is one statement outside a transaction, which ends with a lock, if it is the leader's", async () => {
+    const { backend, received, lastSql } = await openAsLeader();
+
+    await backend.read('a');
+    await backend.list('active');
+
+    expect(received).toEqual(['read file', 'list files']);
+    expect(lastSql['read file']).toMatch(/ for update$/);
+    expect(lastSql['list files']).toMatch(/ for update$/);
+  });
+
+  it('still locks after an outage has outlasted the lease, because writes succeed before the next renewal', async () => {
+    const { backend, lease, lastSql } = await openScripted(
+      { 'renew lease': Array(10_000).fill(HANG_UP) },
+      { ttlSeconds: 0.04 },
+    );
+    await lease.acquire(CALLBACKS);
+    await expect.poll(lease.isHeld).toBe(false);
+
+    await backend.read('a');
+
+    expect(lastSql['read file']).toMatch(/ for update$/);
+  });
+
+  it('locks nothing in a process that has lost the race for the lease', async () => {
+    const { backend, lease, lastSql } = await openScripted({ 'take lease': [NO_ROW_CHANGED] });
+    const giveUp = () => {
+      throw new Error('waiting');
+    };
+    await expect(lease.acquire({ ...CALLBACKS, onWaiting: giveUp })).rejects.toThrow('waiting');
+
+    await backend.read('a');
+    await backend.list('active');
+
+    expect(Object.values(lastSql).join()).not.toContain('for update');
+  });
+
+  it.each([
+    { cause: 'the read-only option', errno: 1290 },
+    { cause: 'a default of read-only transactions', errno: 1792 },
+    { cause: 'read-only mode', errno: 1836 },
+    { cause: "MySQL's read-only schema", errno: 3989 },
+    { cause: "OceanBase's standby tenant", errno: 4688 },
+  ])('goes without the lock only as long as $cause refuses it', async ({ errno }) => {
+    const { backend, lastSql } = await openAsLeader({ 'read file': [encodeError(errno)] });
+
+    expect(String(await backend.read('a'))).toBe('old');
+    expect(lastSql['read file']).not.toContain('for update');
+
+    await backend.read('a');
+    expect(lastSql['read file']).toMatch(/ for update$/);
+  });
+
+  it('fails after any other error, because a plain read could be outdated', async () => {
+    const shutdown = encodeError(1053, '08S01');
+    const { backend, received } = await openAsLeader({ 'read file': [shutdown] });
+
+    await expect(backend.read('a')).rejects.toBeInstanceOf(StorageUnavailableError);
+
+    expect(received).toEqual(['read file']);
   });
 });
 
