@@ -55,6 +55,8 @@ export async function connectStorage(
 
 const LEASE_LOST =
   'Another process has taken over the leader lease. Restart this one to run it as a standby process.';
+const EVENTS_LOST =
+  'Moveout still has these events, and writes them back, but other data may be lost too. A plain restart can run a canceled request, so follow "After a database failover" in docs/operations.md now.';
 
 /**
  * Waits until this process holds the lease, and then loads the stores.
@@ -102,8 +104,11 @@ async function loadStoresAsLeader(
   };
 
   const stores = {
-    requestStore: await openRequestStore(backend, reportDamaged, (request, events) =>
-      writeAuditLog(log, request, events),
+    requestStore: await openRequestStore(
+      backend,
+      reportDamaged,
+      (request, events) => writeAuditLog(log, request, events),
+      (id) => log.error('the storage has lost events', { request: id, reason: EVENTS_LOST }),
     ),
     secretStore,
     heartbeatStore: createHeartbeatStore(backend),

@@ -8,6 +8,7 @@ import { connectStorage, createStorage } from '../../../src/app/storage.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { createFilesystemLeaseStore } from '../../../src/storage/backends/filesystem-lease.ts';
+import { appendToRequest, buildCanceledEvent, buildRequestedEvent } from '../../support/domain/requests.ts';
 import { CALLBACKS } from '../../support/storage/backend-contract.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 
@@ -35,6 +36,22 @@ describe('the log', () => {
     await requestStore.listActive();
 
     expect(logLines).toEqual([expect.stringMatching(/"error".*MO-AAAAAA/)]);
+  });
+
+  it('has an error with the request and the steps to follow if a file has lost events', async () => {
+    const connection = await connectAsProcess(await createTempDir());
+    const { requestStore, logLines } = await load(connection);
+    const path = 'active/MO-AAAAAA.json';
+    await requestStore.open('MO-AAAAAA', buildRequestedEvent());
+    const olderText = String(await connection.backend.read(path));
+    await appendToRequest(requestStore, 'MO-AAAAAA', [buildCanceledEvent()]);
+    await connection.backend.write(path, olderText);
+
+    await requestStore.saveCursor('MO-AAAAAA', { postedSeq: 2 });
+
+    expect(logLines.map((line) => JSON.parse(line))).toMatchObject([
+      { level: 'error', request: 'MO-AAAAAA', reason: expect.stringContaining('After a database failover') },
+    ]);
   });
 
   it('has a warning with the reason while the lease waits for the end of an outage', async () => {
