@@ -34,6 +34,7 @@ import { BUSY_MACHINE_ACK_MS, type WaitOptions, waitUntil } from '../system/wait
 import { createFaultInjector } from './fault-injector.ts';
 import { memoizeOcpReads } from './memoized-reads.ts';
 import { reconcileUntilIdle } from './reconciliation.ts';
+import { fetchWithoutDeadline, startWithoutPongDeadline } from './slack-deadlines.ts';
 
 const FAST_TIMEOUTS = {
   ...DEFAULT_APP_TIMEOUTS,
@@ -93,6 +94,10 @@ export async function startAppHarness({
     pageDir: 'dist/page',
   });
   const { botToken, appToken, apiUrl } = slack;
+  // A custom `fetch` would bypass the proxy.
+  const transport = proxy
+    ? { proxy: { url: proxy.href, except: undefined } }
+    : { fetch: fetchWithoutDeadline };
   const dataDir = await createScratchDirectory();
   const logLines: string[] = [];
   const fatalErrors: string[] = [];
@@ -121,7 +126,7 @@ export async function startAppHarness({
       ocpPanelUrl: slack.ocpPanelUrl,
       config,
       shutdownHooks,
-      slack: { botToken, appToken, apiUrl, ...(proxy && { proxy: { url: proxy.href, except: undefined } }) },
+      slack: { botToken, appToken, apiUrl, ...transport },
       channel,
       storageLocation: dataDir,
       log,
@@ -194,7 +199,7 @@ export async function startAppHarness({
     );
   }
 
-  await start();
+  await startWithoutPongDeadline(start);
   const controls = new SlackSimulatorControls(slack.url);
   return {
     ...createUserDrivers(slack),
@@ -246,7 +251,7 @@ export async function startAppHarness({
     async restart(channel?: string, whileStopped: () => unknown = () => undefined) {
       await stop();
       await whileStopped();
-      await start(channel);
+      await startWithoutPongDeadline(() => start(channel));
     },
     async stop() {
       await stop();

@@ -115,10 +115,11 @@ export async function clickCardAction(
   action: CardAction,
 ): Promise<UserActionResult> {
   const result = await clickCardButton(user, card, action);
-  const confirmation = ACTIONS_WITH_CONFIRMATION.includes(action)
-    ? await waitForConfirmation(user, action)
-    : undefined;
-  return confirmation?.listFieldIds().length === 0 ? confirmation.submit() : result;
+  if (!ACTIONS_WITH_CONFIRMATION.includes(action)) return result;
+  if (!result.ok) throw new Error(`${user.id}'s click on "${action}" failed: ${result.error}`);
+
+  const confirmation = await waitForConfirmation(user, action);
+  return confirmation.listFieldIds().length === 0 ? confirmation.submit() : result;
 }
 
 /** Waits for the action's confirmation modal. */
