@@ -252,13 +252,48 @@ describe('a cluster that is not running', () => {
 });
 
 describe('hosts with different SSH ports', () => {
-  it('do not block a plain move-out', () =>
+  const warning = /payments.* different SSH ports.*takeover may fail/;
+
+  it('warn the requester and the approvers of a plain move-out, and do not block it', () =>
     runTrial({}, async (trial) => {
       await setOneSshPort(trial, 2222);
       const form = await openRefusedForm(trial);
 
       await form.select(FIELDS.target, NO_TARGET);
-      await finishRequest(trial, await trial.settle(form), 'moved-out');
+      expect((await trial.settle(form)).text()).toMatch(warning);
+      expect(form.text()).toContain('Read the warning');
+      expect(await trial.complete(form)).toBeUndefined();
+
+      expect((await trial.clickCard('approve'))?.text()).toMatch(warning);
+      expect(trial.readCard()).toMatch(warning);
+      await trial.decide('approve');
+      expect(trial.listStates()).toEqual(['moved-out']);
+    }));
+
+  it('do not hold up a plain move-out that was stored without the warning', () =>
+    runTrial({}, async (trial) => {
+      const form = await trial.openForm();
+      await form.select(FIELDS.target, NO_TARGET);
+      await trial.complete(await trial.settle(form));
+      await setOneSshPort(trial, 2222);
+
+      await trial.decide('approve');
+      expect(trial.listStates()).toEqual(['moved-out']);
+    }));
+
+  it('are no warning if they belong to different clusters', () =>
+    runTrial({ requests: [{ migrations: ['payments', 'logistics'] }] }, async (trial) => {
+      await trial.hz.updateState((state) => ({
+        ...state,
+        hosts: state.hosts.map((host) =>
+          host.name.startsWith('payments') ? { ...host, sshPort: 2222 } : host,
+        ),
+      }));
+      const form = await trial.openForm('payments logistics');
+      await form.select(FIELDS.target, NO_TARGET);
+
+      expect((await trial.settle(form)).text()).toContain('This request moves');
+      expect(form.text()).not.toContain('SSH port');
     }));
 
   it('do not block a target that already has the odd one', () =>

@@ -227,7 +227,7 @@ describe("a cluster's hosts", () => {
 
     // The zone is that of the server with the same address. The host has reported no status.
     expect(shop?.hosts).toMatchObject([
-      { name: 'b', zone: 'z2', sqlPort: 2881, sshPort: 22, status: 'UNKNOWN' },
+      { name: 'b', zone: 'z2', sqlPort: 2881, sshPort: 22, isSshPortUnreported: true, status: 'UNKNOWN' },
     ]);
   });
 
