@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PreviousStrategy } from '../../../../src/domain/backup/previous-strategy.ts';
 import type { ClusterCheck } from '../../../../src/domain/cluster/cluster-check.ts';
+import { formatFailure } from '../../../../src/slack/text/failures.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { formatProxyProcedure } from '../../../../src/slack/views/thread/proxy-procedure.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
@@ -67,5 +68,15 @@ describe('the warning about missing backups after a plain move-out and its takeo
       .check(finding);
 
     expect(JSON.stringify(renderCard(createSnapshotView(builder.request, builder)))).toContain(advice);
+  });
+});
+
+describe('the refusal of different SSH ports', () => {
+  it("says only that a manual takeover may fail, because the limit is documented for OCP's API", () => {
+    const text = formatFailure({
+      cause: { code: 'ssh-ports-differ', ocp: 'sh', hosts: ['10.0.0.1', '10.0.0.2'] },
+    });
+
+    expect(text).toContain('a manual takeover may fail');
   });
 });
