@@ -145,6 +145,12 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
   if (alternativeButton) alternative = `${ifNotFixed}, click ${alternativeButton}.`;
   else if (!isBlocked) alternative = escalate;
 
+  // The start of an internal error is not recorded, so a clock time would move with each rendering.
+  const takeoverTime =
+    problem.code === 'internal-error'
+      ? `${WAIT_LIMIT_MINUTES} minutes after this error's first alert`
+      : `at ${waitLimit}`;
+
   const isCritical = getProblemSeverity(problem, status) === 'critical';
   return {
     formatButton,
@@ -157,6 +163,6 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
     ifStuck: `If its log shows no progress, contact OCP ${ocpName}'s administrator.`,
     manualTakeover:
       isCritical &&
-      `If neither console lists the cluster at ${waitLimit}${formatRecordRule(view.spec)}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service or that another OCP lists. Then ${formatTakeoverClick(formatTarget(status))}. ${TAKEOVER_ADVICE} Finally, set up the backups.\n${DELETE_WARNING}`,
+      `If neither console lists the cluster ${takeoverTime}${formatRecordRule(view.spec)}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service or that another OCP lists. Then ${formatTakeoverClick(formatTarget(status))}. ${TAKEOVER_ADVICE} Finally, set up the backups.\n${DELETE_WARNING}`,
   };
 }

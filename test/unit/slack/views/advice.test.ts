@@ -80,3 +80,23 @@ describe('the refusal of different SSH ports', () => {
     expect(text).toContain('a manual takeover may fail');
   });
 });
+
+describe('the time for a manual takeover', () => {
+  it("counts from an internal error's first alert, so that it does not move while the error lasts", () => {
+    const builder = buildRequest()
+      .approve()
+      .moveOut()
+      .observeRequest({ hasInternalError: true })
+      .waitMinutes(40);
+
+    const card = JSON.stringify(renderCard(createSnapshotView(builder.request, builder)));
+
+    expect(card).toContain("lists the cluster 15 minutes after this error's first alert,");
+  });
+
+  it('is a clock time for a storage failure, whose start is known', () => {
+    const card = JSON.stringify(renderCard(buildExample('problem-storage-failed').view));
+
+    expect(card).toMatch(/lists the cluster at [^,]*\d\d:\d\d/);
+  });
+});
