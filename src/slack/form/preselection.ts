@@ -38,7 +38,7 @@ export function formatPreselection({ ocp, batch, omitted }: Preselection): strin
 export function formatOmissionLabel(reason: OmissionReason): string | undefined {
   switch (reason) {
     case 'locked':
-      return 'In another request';
+      return 'Held by another request';
     case 'suspected-metadata':
       return 'May be the metadata cluster';
     case 'tenants-unread':

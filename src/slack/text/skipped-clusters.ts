@@ -20,7 +20,7 @@ const SHORT_REASONS: Partial<Record<FailureCause['code'], string>> = {
   'precheck-failed': 'failed the precheck',
   'other-task-running': 'another task is running',
   'other-task-failed': 'another task has failed',
-  'already-requested': 'in another request',
+  'already-requested': 'held by another request',
   'not-listed': 'no longer listed',
   'managed-elsewhere': 'another OCP manages it',
   'metadata-cluster': 'metadata cluster',

@@ -3,7 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import type { PreviousStrategy } from '../../../../src/domain/backup/previous-strategy.ts';
 import type { ClusterCheck } from '../../../../src/domain/cluster/cluster-check.ts';
+import { formatOmissionLabel } from '../../../../src/slack/form/preselection.ts';
 import { formatFailure } from '../../../../src/slack/text/failures.ts';
+import { formatSkippedLine } from '../../../../src/slack/text/skipped-clusters.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { formatProxyProcedure } from '../../../../src/slack/views/thread/proxy-procedure.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
@@ -98,5 +100,21 @@ describe('the time for a manual takeover', () => {
     const card = JSON.stringify(renderCard(buildExample('problem-storage-failed').view));
 
     expect(card).toMatch(/lists the cluster at [^,]*\d\d:\d\d/);
+  });
+});
+
+describe('a cluster of another request, which may have only follow-ups left,', () => {
+  it('is called held when a batch skips it', () => {
+    const cause = { code: 'already-requested', requestId: 'MO-EARLY1' } as const;
+
+    const line = formatSkippedLine({
+      excluded: [{ name: 'payments', obClusterId: 1001, reason: { cause } }],
+    });
+
+    expect(line).toContain('(held by another request)');
+  });
+
+  it('is called held in the cluster picker', () => {
+    expect(formatOmissionLabel('locked')).toBe('Held by another request');
   });
 });
