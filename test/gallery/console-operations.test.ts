@@ -23,7 +23,8 @@ const PROXYRO_RESET = [
   /only if no OBProxy uses the cluster or its standbys/,
   /Otherwise, ask OceanBase support, because a reset can lock/,
 ];
-const NO_RESTART = /Do not restart .*between (its|the) move-out and (its|the) takeover, or applications lose/;
+const NO_RESTART =
+  /Do not restart (any )?OBProx.*between (its|the) move-out and (its|the) takeover, or applications lose access/;
 const NOT_METADATA =
   /Do not move (an OBProxy that may serve a metadata cluster|it while .* reaches its own data)/;
 const TAKEOVER = [
@@ -234,4 +235,10 @@ describe('a precaution appears only where it applies', () => {
 
     expect(cautioned.map(({ name }) => name)).toEqual([]);
   });
+});
+
+it('says on no screen that applications lose the database, which sounds like data loss', () => {
+  expect(SCREENS.filter(({ text }) => text.includes('lose the database')).map(({ name }) => name)).toEqual(
+    [],
+  );
 });

@@ -70,9 +70,9 @@ export const PROXY_PROCEDURE_TITLE = 'How to move an OBProxy';
 /** Points to the steps, in mrkdwn. Only the thread of a request that has recorded an OBProxy has them. */
 export const PROXY_PROCEDURE_REFERENCE = `*${PROXY_PROCEDURE_TITLE}*, at the top of the thread`;
 
-/** Follows a sentence about "an OBProxy". */
+/** Says "any", because it can follow a sentence about only the OBProxy of a metadata cluster. */
 export const RESTART_WARNING =
-  'Do not restart one between its move-out and its takeover, or applications lose the database.';
+  'Do not restart any OBProxy between its move-out and its takeover, or applications lose access.';
 
 const METADATA_WARNING = 'Do not move an OBProxy that may serve a metadata cluster.';
 
@@ -88,7 +88,7 @@ export const UNCHECKED_PROXY_ADVICE = 'Do not move the OBProxy out until Moveout
 
 /** Gives {@link RESTART_WARNING} a paragraph of its own. */
 export function describeRestartRisk(proxies: readonly ProxySpec[]): Warning {
-  return `*Do not restart ${formatProxies(proxies)} between the move-out and the takeover*, or applications lose the database.`;
+  return `*Do not restart ${formatProxies(proxies)} between the move-out and the takeover*, or applications lose access.`;
 }
 
 /** Formats the precaution of step 1 of an OBProxy's procedure. */
@@ -98,7 +98,7 @@ export function formatMetadataCheck(source: string): string {
 
 /** Formats step 4 of an OBProxy's procedure. */
 export function formatProxyMoveOut(source: string): string {
-  return `In OCP ${source}, click More > Migrate OBProxy Cluster, and export any load balancer settings. As the hosts to delete, select exactly those that run nothing else. *Do not restart it before its takeover*, or applications lose the database. Avoid server changes and switchovers in its clusters too.`;
+  return `In OCP ${source}, click More > Migrate OBProxy Cluster, and export any load balancer settings. As the hosts to delete, select exactly those that run nothing else. *Do not restart it before its takeover*, or applications lose access. Avoid server changes and switchovers in its clusters too.`;
 }
 
 // Migrate Cluster ("Migrate a cluster").
