@@ -429,6 +429,11 @@ export const OTHER_SCENARIOS = {
     startMoveOut(builder).completeTask();
     return handOffMigration(builder).check(STILL_IN_SOURCE, builder.clusterKeys.slice(1));
   },
+  'handed-off-with-unwatched-primary'(builder) {
+    startMoveOut(builder).completeTask();
+    handOffMigration(builder).check(STILL_IN_SOURCE, builder.clusterKeys.slice(1));
+    return builder.clusterKeys.length > 1 ? builder.closeFollowUps({ kind: 'hand-off' }) : builder;
+  },
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': stallOnEmptySource,
   'source-emptied-without-target': { spec: NO_TARGET_SPEC, steps: stallOnEmptySource },

@@ -91,7 +91,7 @@ describe("a handed-off standby's steps, while its primary is in the source,", ()
 
     const { text } = formatChecklist(createSnapshotView(builder.request, builder));
 
-    expect(text).toMatch(/last seen in OCP hz.*its standby over there/);
+    expect(text).toMatch(/last seen in OCP hz\.\* If it (stays|is still) there, take its standby over there/);
     expect(text).toContain("Open Clusters in the primary's OCP");
     expect(/task below[\s\S]*Migrate Cluster/.test(text)).toBe(!isClosed);
     expect(text.includes('new request')).toBe(isClosed);
