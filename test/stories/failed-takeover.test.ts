@@ -58,6 +58,30 @@ describe('the warning about a failed takeover', () => {
       expect(listWarnings((await trial.openForm()).text())).toEqual([warning]);
     }));
 
+  it("stays for the returned cluster alone after another cluster's takeover", () =>
+    runTrial(CLUSTERS, async (trial) => {
+      const warning = await failClockCheck(trial);
+      await trial.decide('roll-back');
+      for (const kind of trial.listFollowUps()) await trial.closeFollowUps(kind);
+      await trial.repair();
+
+      // Support clears the aborted takeover's entry, which would block the cluster.
+      await trial.sh.updateState((state) => ({
+        ...state,
+        clusters: state.clusters.filter(({ status }) => status !== 'TAKINGOVER'),
+      }));
+      await trial.request({ migrations: ['payments'] });
+      await waitAndExpect(trial, ['migrated']);
+
+      expect(listWarnings((await trial.openForm('coupons')).text())).toEqual([]);
+      const form = await trial.openForm('coupons logistics');
+      expect(listWarnings(form.text())).toEqual([warning]);
+      expect(await trial.complete(form)).toBeUndefined();
+
+      expect(listWarnings((await trial.clickCard('approve'))?.text())).toEqual([warning]);
+      expect(listWarnings(trial.readCard())).toEqual([warning]);
+    }));
+
   it("is not hidden by another cluster's wrong password", () =>
     runTrial(CLUSTERS, async (trial) => {
       const warning = await failClockCheck(trial);

@@ -25,7 +25,7 @@ export interface ClusterFacts {
   readonly standbyTenants?: readonly string[] | undefined;
   /** The keys of the clusters that earlier requests have moved out of any OCP. Only the form reads them. */
   readonly departedKeys?: readonly string[];
-  /** The latest takeover of each OCP, if it failed. Only the form reads them. */
+  /** The latest takeover of each OCP, and this cluster's latest one there, if they failed. Only the form reads them. */
   readonly failedTakeovers?: readonly FailedTakeover[];
   /** Whether an archived request could not be read. */
   readonly isArchiveIncomplete?: boolean;

@@ -1,5 +1,6 @@
 /** A cause such as a failed clock check concerns a whole OCP, so the next request to that OCP is warned about it. */
 
+import { isEqual, uniqWith } from 'es-toolkit';
 import { groupBy } from '../../lib/grouping.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey, hasStableStatus, listManagedClusters, type OcpListing } from '../cluster/cluster.ts';
@@ -9,16 +10,24 @@ import type { TakeoverLogEntry } from './takeover-log.ts';
 
 type RequestLogEntry = TakeoverLogEntry & { readonly requestId: string };
 
-/** Lists a warning for each OCP whose latest takeover failed, unless that cluster has since been seen there. */
+/**
+ * Lists a warning for each OCP whose latest takeover failed, unless that cluster has since been seen there.
+ *
+ * @param clusterKey The requested cluster. Its own latest takeover counts too, because the cause may lie in its hosts.
+ */
 export function listFailedTakeovers(
   requests: readonly MigrationRequest[],
   listings: readonly OcpListing[],
+  clusterKey: string,
 ): FailedTakeover[] {
   const entries = sortBy(requests.flatMap(listEntries), ({ at }) => Date.parse(at));
-  const failures = groupBy(entries, ({ ocp }) => ocp).flatMap((inOcp) => findLatestFailure(inOcp) ?? []);
+  const ownEntries = entries.filter(({ cluster }) => cluster === clusterKey);
+  const failures = [entries, ownEntries]
+    .flatMap((log) => groupBy(log, ({ ocp }) => ocp))
+    .flatMap((inOcp) => findLatestFailure(inOcp) ?? []);
 
   const managed = listManagedClusters(listings).filter(hasStableStatus);
-  return failures.filter(
+  return uniqWith(failures, isEqual).filter(
     ({ ocp, cluster }) => !managed.some((entry) => entry.ocp === ocp && getClusterKey(entry) === cluster),
   );
 }

@@ -26,6 +26,11 @@ export function describeFailedTakeover(warning: FailedTakeover, { hours }: Reque
   return `*A takeover in OCP ${ocp} failed* on ${time} (${formatCode(cluster)}, request ${requestId}). ${formatCause(warning)} Is the cause fixed? If not, this request may leave a cluster unmanaged.`;
 }
 
+/** Stands for several failures, in a message that has no room for each. */
+export function describeFailedTakeoverCount(ocp: string, count: number): Warning {
+  return `*${count} takeovers in OCP ${ocp} failed.* Are the causes fixed? If not, this request may leave a cluster unmanaged.`;
+}
+
 function formatCause({ stage, kind, errorCode, subtask }: FailedTakeover): string {
   const knownCause = kind && CAUSES[kind];
   if (knownCause !== undefined) return knownCause;

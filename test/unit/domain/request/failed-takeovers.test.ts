@@ -56,6 +56,8 @@ function listPayments(ocp: string, status: string): OcpListing {
 interface Case {
   readonly title: string;
   readonly requests: readonly RequestBuilder[];
+  /** The key of the cluster that is requested now. By default, it is one without an earlier takeover. */
+  readonly cluster?: string;
   readonly listings?: readonly OcpListing[];
   readonly expected: readonly Partial<FailedTakeover>[];
 }
@@ -275,13 +277,55 @@ const CASES: readonly Case[] = [
     listings: [listPayments('hz', 'RUNNING'), listPayments('sh', 'TAKINGOVER')],
     expected: [CLOCK_FAILURE],
   },
+  {
+    title: "keeps a cluster's own failure after another cluster's success",
+    requests: [failClockCheck(), moveOutLater().takeOver()],
+    cluster: PAYMENTS,
+    expected: [CLOCK_FAILURE],
+  },
+  {
+    title: "lists a cluster's own failure once if it is also the latest",
+    requests: [failClockCheck()],
+    cluster: PAYMENTS,
+    expected: [CLOCK_FAILURE],
+  },
+  {
+    title: "lists a cluster's own failure beside another cluster's later one",
+    requests: [failClockCheck(), moveOutLater().stall({ reason: 'rejected' })],
+    cluster: PAYMENTS,
+    expected: [{ cluster: LOYALTY }, CLOCK_FAILURE],
+  },
+  {
+    title: "forgets a cluster's own failure after its own success",
+    requests: [retry().completeTask()],
+    cluster: PAYMENTS,
+    expected: [],
+  },
+  {
+    title: "forgets a cluster's own failure once it was seen there",
+    requests: [
+      failClockCheck()
+        .end('handed-off')
+        .check({ ocps: ['sh'] }),
+      moveOutLater().takeOver(),
+    ],
+    cluster: PAYMENTS,
+    expected: [],
+  },
+  {
+    title: "ignores a cluster's own wrong password",
+    requests: [moveOut().stall({ reason: 'rejected', failure: { kind: 'wrong-password' } })],
+    cluster: PAYMENTS,
+    expected: [],
+  },
 ];
 
 describe('listFailedTakeovers', () => {
-  it.each(CASES)('$title', ({ requests, listings = [], expected }) => {
+  it.each(CASES)('$title', ({ requests, cluster = 'orders:1002', listings = [], expected }) => {
     const failures = listFailedTakeovers(
       requests.map(({ request }) => request),
       listings,
+      cluster,
     );
 
     expect(failures).toMatchObject(expected);

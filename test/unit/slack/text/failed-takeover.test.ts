@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { getClusterKey } from '../../../../src/domain/cluster/cluster.ts';
 import { describeFailedTakeover } from '../../../../src/slack/text/failed-takeover.ts';
 import { listFormWarnings } from '../../../../src/slack/text/request-warnings.ts';
 import { renderApprovalDialog } from '../../../../src/slack/views/card/approval.ts';
@@ -22,6 +23,22 @@ describe('the warning about a failed takeover', () => {
       }).toEqual({ form: 1, card: 1, dialog: 1 });
     },
   );
+
+  it('is only counted on the card if 50 clusters each have their own, so that other warnings keep their room', () => {
+    const { view } = buildExample('failed-takeover-approval', 'large');
+    const migrations = view.spec.migrations.map((clusters) =>
+      clusters.map((cluster) => ({
+        ...cluster,
+        warnings: [{ ...FAILED_TAKEOVER, cluster: getClusterKey(cluster) }],
+      })),
+    );
+    const warned = { ...view, spec: { ...view.spec, migrations, isTargetEmpty: true as const } };
+
+    expect(JSON.stringify(renderCard(warned))).toMatch(
+      /50 takeovers in OCP sh failed.*See Details.*new installation/,
+    );
+    expect(countWarnings(renderApprovalDialog(warned))).toBe(50);
+  });
 
   it('is on a card only while its request awaits approval', () => {
     for (const { name, request } of listExamples(['single'])) {
