@@ -51,6 +51,15 @@ describe('the warning about a failed takeover', () => {
     }
   });
 
+  it("escapes the subtask's name, which comes from OCP", () => {
+    const warning = describeFailedTakeover(
+      { ...FAILED_TAKEOVER, stage: 'task', kind: undefined, subtask: '<!channel>' },
+      EXAMPLE_SPEC,
+    );
+
+    expect(warning).toContain('&lt;!channel&gt;');
+  });
+
   it("has the full date in the request's time zone", () => {
     const spec = { ...EXAMPLE_SPEC, hours: { timezone: 'Asia/Shanghai', offPeak: [] } };
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buildHistoryEntry } from '../../../../../src/slack/views/commands/history.ts';
+import { formatListEntry } from '../../../../../src/slack/views/commands/request-list.ts';
 import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
 import {
   buildClusterSpec,
@@ -62,4 +63,18 @@ it("says only once in a migration's history entry that backups are off", () => {
   const { line } = buildHistoryEntry(buildExample('follow-up-backups-off').view);
 
   expect(line.match(/backups are off/g)).toHaveLength(1);
+});
+
+it("names the primary's missing backups in the list entry of a pair whose standby is stranded", () => {
+  const pair = [buildClusterWithOwnHost(2, 'replica', 'STANDBY'), buildClusterSpec()];
+  const builder = buildRequest({ migrations: [pair] })
+    .approve()
+    .moveOut();
+  builder.startTask('takeover').completeTask().stall({ reason: 'rejected' });
+
+  const entry = formatListEntry(createSnapshotView(builder.request, builder));
+
+  expect(entry).toContain('not yet recreated the backups of `payments`');
+  // The headline already says what the standby lacks.
+  expect(entry.match(/no monitoring or backups/g)).toHaveLength(1);
 });
