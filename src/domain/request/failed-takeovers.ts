@@ -13,7 +13,8 @@ type RequestLogEntry = TakeoverLogEntry & { readonly requestId: string };
 /**
  * Lists a warning for each OCP whose latest takeover failed, unless that cluster has since been seen there.
  *
- * @param clusterKey The requested cluster. Its own latest takeover counts too, because the cause may lie in its hosts.
+ * @param clusterKey The requested cluster. Its own latest takeover counts too, because another cluster's success
+ *   does not prove that the cause is fixed.
  */
 export function listFailedTakeovers(
   requests: readonly MigrationRequest[],
@@ -22,9 +23,7 @@ export function listFailedTakeovers(
 ): FailedTakeover[] {
   const entries = sortBy(requests.flatMap(listEntries), ({ at }) => Date.parse(at));
   const ownEntries = entries.filter(({ cluster }) => cluster === clusterKey);
-  const failures = [entries, ownEntries]
-    .flatMap((log) => groupBy(log, ({ ocp }) => ocp))
-    .flatMap((inOcp) => findLatestFailure(inOcp) ?? []);
+  const failures = [...listLatestFailures(entries), ...listLatestFailures(ownEntries)];
 
   const managed = listManagedClusters(listings).filter(hasStableStatus);
   return uniqWith(failures, isEqual).filter(
@@ -44,6 +43,10 @@ function listEntries({
     .flatMap(({ clusters }) => clusters)
     .map((cluster): TakeoverLogEntry => ({ kind: 'seen', ocp: spec.source, cluster, at: requestedAt }));
   return [...seen, ...takeoverLog].map((entry) => ({ ...entry, requestId: id }));
+}
+
+function listLatestFailures(entries: readonly RequestLogEntry[]): FailedTakeover[] {
+  return groupBy(entries, ({ ocp }) => ocp).flatMap((inOcp) => findLatestFailure(inOcp) ?? []);
 }
 
 /** @param entries Those of one OCP, the oldest first. */

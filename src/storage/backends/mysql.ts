@@ -84,7 +84,7 @@ function createMysqlBackend(
     withConnection(async (connection) => {
       if (isCommitInDoubt) await lockLease(connection);
 
-      // Nobody else locks, because a standby would wait behind a dead leader, and a backup may have only SELECT.
+      // Only the leader locks its reads: a standby would wait behind a dead leader, and a backup may have only SELECT.
       // `isHeld` would not do: after an outage, writes succeed before the lease has been renewed.
       if (lease.hasBeenHeld()) return queryPrimary(connection, sql, values);
       return queryRows(connection, sql, values);
@@ -195,7 +195,8 @@ async function queryRows(
 
 /**
  * Runs a `select` with a lock, which ends at once in autocommit. That forces a strong read on OceanBase, and a proxy that
- * splits reads sends it to the primary if `for update` comes last. A read-only server refuses locks, and is read plainly.
+ * splits reads sends it to the primary if `for update` comes last. A read-only server refuses locks, so it gets a plain
+ * read, which may be outdated.
  */
 function queryPrimary(connection: Connection, sql: string, values: SqlValues): Promise<RowDataPacket[]> {
   return queryRows(connection, `${sql} for update`, values).catch((error: unknown) => {
