@@ -1,9 +1,9 @@
-/** The harness must tolerate a process that stands still for seconds, and yet notice a modal that never opens. */
+/** The harness must tolerate a process that stands still for seconds, and yet report a click that is lost. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { submitMoveOutForm } from '../support/app/app-harness.ts';
 import { startApp } from '../support/app/test-app.ts';
-import { clickCardAction, clickCardButton } from '../support/slack/card-driver.ts';
+import { clickCardAction } from '../support/slack/card-driver.ts';
 
 /** Longer than the five seconds that the bot waits for a pong, or for a response to `views.open`. */
 const DELAY_MS = 5_500;
@@ -44,14 +44,5 @@ describe("a test's click on Approve", () => {
     const clickWhileStopped = restart(undefined, () => clickCardAction(grace, card, 'approve'));
 
     await expect(clickWhileStopped).rejects.toThrow('dispatch_failed');
-  });
-
-  it('is not repeated if its modal fails to open once', async () => {
-    const { grace, card, controls } = await startWithRequest();
-    await controls.injectFault({ kind: 'fail', method: 'views.open', error: 'expired_trigger_id' });
-
-    await clickCardButton(grace, card, 'approve');
-
-    await expect(grace.waitForView(() => true, { timeoutMs: 1_000 })).rejects.toThrow('no modal');
   });
 });

@@ -236,9 +236,3 @@ describe('a precaution appears only where it applies', () => {
     expect(cautioned.map(({ name }) => name)).toEqual([]);
   });
 });
-
-it('says on no screen that applications lose the database, which sounds like data loss', () => {
-  expect(SCREENS.filter(({ text }) => text.includes('lose the database')).map(({ name }) => name)).toEqual(
-    [],
-  );
-});

@@ -83,7 +83,10 @@ interface ProxyRoute {
   readonly reader: DatabaseServer;
 }
 
-/** Serves one client until it hangs up. Its user must have no password, so that one login fits both servers. */
+/**
+ * Serves one client until it hangs up. Its user must have no password, so that one login fits both servers. Each
+ * statement must be small enough to arrive in one piece.
+ */
 async function forwardStatements(
   client: Socket,
   route: ProxyRoute,
@@ -104,6 +107,7 @@ async function forwardStatements(
   writer.pipe(client);
 
   for await (const packet of client as AsyncIterable<Buffer>) {
+    // A packet begins with three bytes of length, a sequence number and a command.
     const sql = packet.toString('utf8', 5);
     await beforeStatement(sql);
     isPlainRead = sql.startsWith('select') && !sql.endsWith('for update');

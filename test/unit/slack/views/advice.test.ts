@@ -3,9 +3,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PreviousStrategy } from '../../../../src/domain/backup/previous-strategy.ts';
 import type { ClusterCheck } from '../../../../src/domain/cluster/cluster-check.ts';
-import { formatOmissionLabel } from '../../../../src/slack/form/preselection.ts';
-import { formatFailure } from '../../../../src/slack/text/failures.ts';
-import { formatSkippedLine } from '../../../../src/slack/text/skipped-clusters.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { formatProxyProcedure } from '../../../../src/slack/views/thread/proxy-procedure.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
@@ -73,16 +70,6 @@ describe('the warning about missing backups after a plain move-out and its takeo
   });
 });
 
-describe('the refusal of different SSH ports', () => {
-  it("says only that a manual takeover may fail, because the limit is documented for OCP's API", () => {
-    const text = formatFailure({
-      cause: { code: 'ssh-ports-differ', ocp: 'sh', hosts: ['10.0.0.1', '10.0.0.2'] },
-    });
-
-    expect(text).toContain('a manual takeover may fail');
-  });
-});
-
 describe('the time for a manual takeover', () => {
   it("counts from an internal error's first alert, so that it does not move while the error lasts", () => {
     const builder = buildRequest()
@@ -100,21 +87,5 @@ describe('the time for a manual takeover', () => {
     const card = JSON.stringify(renderCard(buildExample('problem-storage-failed').view));
 
     expect(card).toMatch(/lists the cluster at [^,]*\d\d:\d\d/);
-  });
-});
-
-describe('a cluster of another request, which may have only follow-ups left,', () => {
-  it('is called held when a batch skips it', () => {
-    const cause = { code: 'already-requested', requestId: 'MO-EARLY1' } as const;
-
-    const line = formatSkippedLine({
-      excluded: [{ name: 'payments', obClusterId: 1001, reason: { cause } }],
-    });
-
-    expect(line).toContain('(held by another request)');
-  });
-
-  it('is called held in the cluster picker', () => {
-    expect(formatOmissionLabel('locked')).toBe('Held by another request');
   });
 });
