@@ -94,14 +94,14 @@ function createMysqlBackend(
     location,
     async read(path) {
       const [row] = await query('select content from moveout_file where path = ?', [path]);
-      return Buffer.isBuffer(row?.content) ? row.content : undefined;
+      return row === undefined ? undefined : requireBytes(row.content, path);
     },
     write: (path, content) => execute(WRITE_FILE_SQL, [path, Buffer.from(content)]),
     remove: (path) => execute('delete from moveout_file where path = ?', [path]),
     async list(folder) {
       const sql = 'select path from moveout_file where path like ? order by path';
       const rows = await query(sql, [`${folder}/%`]);
-      return rows.map(({ path }) => String(path).slice(folder.length + 1));
+      return rows.map(({ path }) => String(requireBytes(path, folder)).slice(folder.length + 1));
     },
     assertPrivileges: () => withConnection(assertPrivileges),
   };
@@ -184,13 +184,25 @@ function createMysqlLeaseStore(withConnection: ConnectionRunner, holderId: strin
   };
 }
 
+/**
+ * Returns every value but NULL as a Buffer, whatever its column's type. A proxy may label a blob as text, and decoding
+ * that would damage the secrets, which are not valid UTF-8.
+ */
 async function queryRows(
   connection: Connection,
   sql: string,
   values: SqlValues = [],
 ): Promise<RowDataPacket[]> {
-  const [rows] = await connection.query<RowDataPacket[]>(sql, values);
+  const [rows] = await connection.query<RowDataPacket[]>({ sql, typeCast: false }, values);
   return rows;
+}
+
+/** Keeps an unusable row from passing for a missing file. `path` is the file or folder that is being read. */
+function requireBytes(value: unknown, path: string): Buffer {
+  if (Buffer.isBuffer(value)) return value;
+  throw new StorageError(
+    `Moveout's database returned an unexpected row for "${path}". Check the table moveout_file, and any proxy or options in MOVEOUT_DATABASE_URL.`,
+  );
 }
 
 /**

@@ -52,6 +52,7 @@ export async function startInstallation({ subtaskDurationMs = 5 } = {}) {
 
   return {
     hz,
+    env,
     file: join(folder, 'moveout.backup'),
     run: async (args: readonly string[], settings = {}) =>
       (await runInProcess(args, { ...env, ...settings })).code,

@@ -14,6 +14,7 @@ export const NO_ROW_CHANGED = ['\0\0\0\0\0\0\0'];
 
 const { fromCharCode } = String;
 const withLength = (text: string) => fromCharCode(text.length) + text;
+const encodeValue = (value: string | null) => (value === null ? '\xfb' : withLength(value));
 
 export function encodeError(errno: number, sqlState = 'HY000'): QueryReply {
   return [`\xff${fromCharCode(errno % 256, errno >> 8)}#${sqlState}no`];
@@ -23,17 +24,17 @@ export function encodeError(errno: number, sqlState = 'HY000'): QueryReply {
 export const NO_ROWS = encodeResult(['id'], []);
 
 /** Encodes a result with one row, whose columns are binary. */
-export function encodeRow(row: Readonly<Record<string, string>>): QueryReply {
+export function encodeRow(row: Readonly<Record<string, string | null>>): QueryReply {
   return encodeResult(Object.keys(row), [Object.values(row)]);
 }
 
-function encodeResult(names: readonly string[], rows: readonly (readonly string[])[]): QueryReply {
+function encodeResult(names: readonly string[], rows: readonly (readonly (string | null)[])[]): QueryReply {
   const columns = names.map((name) => `\x03def\0\0\0${withLength(name)}\0\x0c\x3f\0\xff\0\0\0\xfd\0\0\0\0\0`);
   return [
     fromCharCode(columns.length),
     ...columns,
     END,
-    ...rows.map((row) => row.map(withLength).join('')),
+    ...rows.map((row) => row.map(encodeValue).join('')),
     END,
   ];
 }

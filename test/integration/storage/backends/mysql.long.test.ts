@@ -12,9 +12,32 @@ import {
 import { startDatabaseProxy } from '../../../support/storage/database-proxy.ts';
 import { type DatabaseServer, MARIADB, MYSQL, OCEANBASE } from '../../../support/storage/database-server.ts';
 import { describeDatabase } from '../../../support/storage/database-suite.ts';
+import { startTextLabelProxy } from '../../../support/storage/text-label-proxy.ts';
 
 describeDatabase(MARIADB, (getServer) => {
   testEveryEngine(getServer);
+
+  it('reads every byte, and tells an empty file from a missing one, behind a proxy that labels blobs as text', async () => {
+    const url = await startTextLabelProxy(await getServer().createDatabase());
+    const leader = await openAsLeader(url);
+    const standby = await openTestStorage(url);
+    const allBytes = Buffer.from(Array.from({ length: 256 }, (_, index) => index));
+    await leader.backend.write('sealed/binary', allBytes);
+    await leader.backend.write('sealed/empty', '');
+
+    for (const { backend } of [leader, standby]) {
+      expect(await backend.read('sealed/binary')).toEqual(allBytes);
+      expect(await backend.read('sealed/empty')).toEqual(Buffer.alloc(0));
+      expect(await backend.read('sealed/missing')).toBeUndefined();
+      expect(await backend.list('sealed')).toEqual(['binary', 'empty']);
+    }
+
+    // With its defaults, the driver believes the label. That shows that the proxy has an effect.
+    const plainClient = await createConnection(url);
+    onTestFinished(() => plainClient.destroy());
+    const [rows] = await plainClient.query('select content from moveout_file limit 1');
+    expect(rows).toEqual([{ content: expect.any(String) }]);
+  });
 
   it('blames the login if the password has changed, and the server has closed the idle connection', async () => {
     const { createDatabase, query } = getServer();

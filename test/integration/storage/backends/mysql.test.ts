@@ -203,6 +203,23 @@ describe('a list', () => {
   });
 });
 
+describe.each<{ defect: string; reply: QueryReply }>([
+  { defect: 'is NULL', reply: encodeRow({ content: null, path: null }) },
+  { defect: 'has another name', reply: encodeRow({ CONTENT: '6', PATH: 'active/a' }) },
+])('a row whose column $defect', ({ reply }) => {
+  it('is a storage error, and not a missing file', async () => {
+    const { backend } = await openScripted({ 'read file': [reply] });
+
+    await expect(backend.read('version')).rejects.toBeInstanceOf(StorageError);
+  });
+
+  it('is a storage error, and not a folder without records', async () => {
+    const { backend } = await openScripted({ 'list files': [reply] });
+
+    await expect(backend.list('active')).rejects.toBeInstanceOf(StorageError);
+  });
+});
+
 describe('a read or a list', () => {
   /** Opens the database as its leader, and forgets the statements that this took. */
   async function openAsLeader(script: Parameters<typeof openScripted>[0] = {}) {
