@@ -104,12 +104,11 @@ async function loadStoresAsLeader(
   };
 
   const stores = {
-    requestStore: await openRequestStore(
-      backend,
-      reportDamaged,
-      (request, events) => writeAuditLog(log, request, events),
-      (id) => log.error('the storage has lost events', { request: id, reason: EVENTS_LOST }),
-    ),
+    requestStore: await openRequestStore(backend, {
+      onDamaged: reportDamaged,
+      onEvents: (request, events) => writeAuditLog(log, request, events),
+      onLostEvents: (id) => log.error('the storage has lost events', { request: id, reason: EVENTS_LOST }),
+    }),
     secretStore,
     heartbeatStore: createHeartbeatStore(backend),
   };

@@ -59,7 +59,7 @@ describe('the data directory', () => {
     const onDamaged = vi.fn();
 
     const { backend } = await openAsLeader(directory);
-    const store = await openRequestStore(backend, onDamaged);
+    const store = await openRequestStore(backend, { onDamaged });
 
     expect(await store.listActive()).toEqual([]);
     expect(await store.listEnded(9)).toEqual([]);
