@@ -2,9 +2,10 @@
 /** The entry point. It checks the Node.js version first, because older versions cannot load the dependencies. */
 import { checkNodeVersion } from './cli/node-version.ts';
 
-// A reader such as `head` may close its pipe early. The command still finishes, and keeps its exit code.
+// A reader such as `head` may close its pipe early, or the terminal may be closed. Neither changes the exit code.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error;
+  const isReaderGone = error.code === 'EPIPE' || (error.code === 'EIO' && process.stdout.isTTY);
+  if (!isReaderGone) throw error;
 });
 // A log that cannot be written must not stop a migration, and there is no other place to report it.
 process.stderr.on('error', () => undefined);

@@ -1,4 +1,4 @@
-/** Stops the built bot with a real signal, just before a migration would start. */
+/** How the built bot stops. */
 import { readdir, readFile } from 'node:fs/promises';
 import { IncomingMessage, Server } from 'node:http';
 import { join } from 'node:path';
@@ -7,6 +7,8 @@ import { submitMigrationForm } from '../../support/app/app-harness.ts';
 import { startChaosHarness } from '../../support/process/chaos-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { startCommand } from './command.ts';
 
 /** Holds the next precheck that reaches a simulator, and then resolves to a function that releases it. */
 function holdNextPrecheck(): Promise<() => void> {
@@ -60,4 +62,16 @@ it('starts no migration after SIGTERM during its precheck, and migrates once aft
   await waitForCardAction(ada, 'summary', card);
   expect(hz.state().tasks).toHaveLength(1);
   expect(sh.state().tasks).toHaveLength(1);
+});
+
+it('logs SIGHUP, and cleans up before it exits', async (context) => {
+  skipWithout(context, 'signals');
+  const bot = await startCommand('start --fresh', { LOG_LEVEL: 'info' });
+  await bot.waitForOutput(/Press Ctrl\+C/);
+
+  bot.kill('SIGHUP');
+
+  expect(await bot.exited).toEqual({ code: 0, signal: null });
+  expect(bot.stderr()).toContain('"message":"stopping","signal":"SIGHUP"');
+  expect(await readdir(bot.cwd)).toEqual([]);
 });

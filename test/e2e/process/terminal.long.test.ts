@@ -1,8 +1,13 @@
 /** What the built program does if its output is read slowly, or not at all. */
 
-import { describe, expect, it } from 'vitest';
+import { spawn } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
+import { watchProcess } from '../../support/process/bot-process.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { preload, startCommand } from './command.ts';
 
 describe('with a slow or missing reader', () => {
@@ -40,5 +45,34 @@ describe('with a slow or missing reader', () => {
 
     bot.child.stderr.resume();
     await bot.waitForOutput(/"message":"ready"/);
+  });
+});
+
+describe('if its terminal is closed', () => {
+  it.for([
+    { output: 'its log', code: '' },
+    // A startup that is under way still prints the demo's address.
+    { output: 'to stdout', code: `process.on('SIGHUP', () => process.stdout.write('Late.'));` },
+  ])('the bot exits with 0, although it still writes $output', async ({ code }, context) => {
+    skipWithout(context, "util-linux's script");
+    const cwd = await createTempDir();
+    const env = {
+      ...preload(code),
+      PATH: process.env.PATH,
+      MAIN: resolve('dist/main.js'),
+      MOVEOUT_LOCAL_PORT: '0',
+      LOG_LEVEL: 'info',
+    };
+
+    // This shell passes SIGHUP on, as an interactive one does, and stays to record the exit code. The signal ends its
+    // first wait.
+    const shellLine = `trap 'kill -HUP $!' HUP; node "$MAIN" </dev/tty & wait; wait $!; echo $? >exit-code`;
+    const terminal = watchProcess(spawn('script', ['-qc', shellLine, '/dev/null'], { cwd, env }));
+    onTestFinished(() => terminal.kill('SIGKILL'));
+    await terminal.waitForOutput(/Press Ctrl\+C/);
+
+    terminal.kill('SIGKILL');
+
+    await expect.poll(() => readFile(join(cwd, 'exit-code'), 'utf8')).toBe('0\n');
   });
 });

@@ -8,6 +8,7 @@ const SYSTEM_FEATURES = {
   '/proc': IS_LINUX,
   flock: IS_LINUX,
   'GNU coreutils': IS_LINUX,
+  "util-linux's script": IS_LINUX,
   'directory flushes': IS_POSIX,
   'executable scripts': IS_POSIX,
   'immediate deletion of open files': IS_POSIX,
