@@ -1,5 +1,5 @@
 /** How the built bot stops. */
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, rename } from 'node:fs/promises';
 import { IncomingMessage, Server } from 'node:http';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -8,7 +8,7 @@ import { startChaosHarness } from '../../support/process/chaos-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
-import { startCommand } from './command.ts';
+import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 /** Holds the next precheck that reaches a simulator, and then resolves to a function that releases it. */
 function holdNextPrecheck(): Promise<() => void> {
@@ -74,4 +74,16 @@ it('logs SIGHUP, and cleans up before it exits', async (context) => {
   expect(await bot.exited).toEqual({ code: 0, signal: null });
   expect(bot.stderr()).toContain('"message":"stopping","signal":"SIGHUP"');
   expect(await readdir(bot.cwd)).toEqual([]);
+});
+
+it('exits, and names both possible causes, if its data directory disappears', async (context) => {
+  skipWithout(context, 'immediate deletion of open files');
+  const bot = await startCommand('start', { ...OFFLINE_SLACK, MOVEOUT_DATA_DIR: 'data' });
+  await bot.waitForOutput(/"message":"ready"/);
+
+  // Unlike a recursive deletion, this cannot collide with a write.
+  await rename(join(bot.cwd, 'data'), join(bot.cwd, 'gone'));
+
+  expect(await bot.exited).toHaveProperty('code', 1);
+  expect(bot.stderr()).toMatch(/Another process has taken over the leader lease, or .* deleted/);
 });
