@@ -1,4 +1,5 @@
 /** Builds the errors and messages for requests that OCP rejects or does not respond to. */
+import { isIP } from 'node:net';
 import { uniq } from 'es-toolkit';
 import type { Failure, FailureKind } from '../domain/failure/failure.ts';
 import { findRootCause, isTlsHandshakeCode } from '../lib/errors.ts';
@@ -14,7 +15,7 @@ export function isTimeoutError(error: unknown): boolean {
 }
 
 /** Describes a timeout, certificate error or connection failure, and names the settings to check. */
-function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
+function formatUnreachableMessage({ name, url, proxy }: OcpConnection, cause: unknown): string {
   if (isTimeoutError(cause)) return `OCP ${name} did not respond in time.`;
 
   const urlSetting = getOcpSettingName(name, 'URL');
@@ -25,6 +26,10 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
     return `OCP ${name}'s certificate has expired (${code}). Renew the certificate of ${urlSetting}.`;
   }
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
+    // A URL has brackets around an IPv6 address.
+    if (isIP(url.hostname.replaceAll(/[[\]]/g, '')) !== 0) {
+      return `OCP ${name}'s certificate does not have the IP address in ${urlSetting} as a subject alternative name (${code}). The common name does not count. Reissue the certificate with that alternative name, or use its host name in ${urlSetting} if it has one.`;
+    }
     return `OCP ${name}'s certificate was issued for another host (${code}). Use the certificate's host name in ${urlSetting}.`;
   }
   if (CERTIFICATE_ERROR_PATTERN.test(code)) {
@@ -34,7 +39,7 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
   // The remaining errors may come from the proxy as well as from OCP.
   const settings = proxy === undefined ? urlSetting : `${urlSetting} and ${getOcpSettingName(name, 'PROXY')}`;
   if (isTlsHandshakeCode(code)) {
-    return `The TLS handshake with OCP ${name} failed (${code}). That port may serve plain http, so check the scheme and port in ${settings}.`;
+    return `The TLS handshake with OCP ${name} failed (${code}). That port may serve plain http or outdated TLS. Check the scheme and port in ${settings}, and that the server or its load balancer supports TLS 1.2 or later, with secure renegotiation.`;
   }
   if (code === 'ENOTFOUND') {
     return `OCP ${name} cannot be reached, because DNS does not know the host (${code}). Check the host name in ${settings}.`;

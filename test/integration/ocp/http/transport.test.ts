@@ -186,11 +186,11 @@ describe('a connection that fails', () => {
       advice: /CERT_HAS_EXPIRED.*Renew/,
     },
     {
-      title: 'sends nothing, and suggests another host name, if the certificate is for another one',
+      title: 'sends nothing, and names both fixes, if the certificate lacks the IP address',
       serverCert: cert,
       trustedCert: cert,
       host: '127.0.0.1',
-      advice: /ALTNAME_INVALID.*host name/,
+      advice: /IP address.*subject alternative name.*ALTNAME_INVALID.*Reissue.*host name/,
     },
   ])('$title', async ({ serverCert, trustedCert, host, advice }) => {
     const { createClient, port } = await startStubOcpServer({}, { key, cert: serverCert });
@@ -206,9 +206,12 @@ describe('a connection that fails', () => {
     // The certificate's issuer is not trusted.
     { code: 'UNABLE_TO_VERIFY_LEAF_SIGNATURE', suspect: 'CA_FILE' },
     { code: 'SELF_SIGNED_CERT_IN_CHAIN', suspect: 'CA_FILE' },
-    // The TLS handshake has failed, as it does on a port without TLS.
+    // The URL has a host name, and not an IP address.
+    { code: 'ERR_TLS_CERT_ALTNAME_INVALID', suspect: 'another host' },
+    // The TLS handshake has failed, as it does on a port without TLS, or with an old load balancer.
     { code: 'ERR_SSL_WRONG_VERSION_NUMBER', suspect: 'plain http' },
     { code: 'EPROTO', suspect: 'plain http' },
+    { code: 'ERR_SSL_UNSAFE_LEGACY_RENEGOTIATION_DISABLED', suspect: 'outdated TLS' },
     { code: 'ENOTFOUND', suspect: 'DNS' },
   ])("points the user to $suspect if Node.js's innermost error is $code", async ({ code, suspect }) => {
     const { ocp } = await stubOcp({}, { url: new URL('https://ocp.invalid') });
