@@ -11,7 +11,7 @@ import type { AlertEnding } from '../views/thread/alerts.ts';
 import { formatAllClear, formatClosedAlert } from '../views/thread/alerts.ts';
 import type { Reply } from '../views/thread/reply.ts';
 import type { Alert } from './alerts.ts';
-import { PAUSE_KEY } from './alerts.ts';
+import { INTERNAL_ERROR_KEY, PAUSE_KEY } from './alerts.ts';
 
 /** How long a problem must be gone before the thread says so. One that recurs sooner mentions nobody. */
 export const ALL_CLEAR_DELAY_MS = 60_000;
@@ -75,7 +75,9 @@ export function planOpenAlert(
       causes,
       summary,
       migrationIndexes,
-      seenSeq: seq,
+      // An internal error is still shown after a hand-off until the running call returns, which must not hide that
+      // decision.
+      seenSeq: key === INTERNAL_ERROR_KEY ? (previous?.seenSeq ?? seq) : seq,
       goneAt: undefined,
     },
   };
@@ -107,6 +109,10 @@ export function planClosingAlert(key: string, state: AlertState, view: RequestVi
     clusters.some((cluster) => decision.clusters.includes(cluster.key)),
   );
   if (isDecided) return close('decided');
+
+  // An internal error's alert has no clusters. A hand-off ends it without a fix, and may leave a cluster in no OCP.
+  const isHandedOff = laterDecisions.some(({ action }) => action === 'hand-off');
+  if (key === INTERNAL_ERROR_KEY && isHandedOff) return close('decided');
 
   // A problem also disappears when its migration is given up, which is no reason for an all-clear.
   const recovered = clusters.filter(({ phase }) => phase !== 'not-migrated');

@@ -104,6 +104,8 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   'watchdog starts': (builder) => builder.observe({ watchedSince: builder.now }),
   'brief outage': observeDelay({ isStorage: false }),
   'disk full': observeDelay({ isStorage: true }),
+  'internal error': (builder) => builder.observeRequest({ hasInternalError: true }),
+  'error ends': (builder) => builder.observeRequest({ hasInternalError: false }),
   'slow subtask': (builder) => observeTask(builder, [SUBTASK], { isSlow: true }),
   'next subtask': (builder) => observeTask(builder, [{ ...SUBTASK, id: 0, status: 'SUCCESSFUL' }, SUBTASK]),
   restart: (builder) => (builder.observations = {}),

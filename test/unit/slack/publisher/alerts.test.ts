@@ -212,6 +212,45 @@ describe('an all-clear', () => {
   ]);
 });
 
+describe("an internal error's all-clear", () => {
+  const listNewAllClears = ({ posts }: MemoryThread) =>
+    posts
+      .splice(0)
+      .filter(({ topic }) => topic?.kind === 'all-clear')
+      .map(describeReply);
+
+  testThreadScripts(listNewAllClears, [
+    {
+      title: 'is not posted after a hand-off, which only stops the failing step',
+      size: 'single',
+      script: `move out, internal error => nothing
+               hand off, error ends => nothing`,
+    },
+    {
+      // The error is shown until the call that was running at the hand-off has returned.
+      title: 'is not posted if the error outlasts the hand-off, even if its alert is posted again meanwhile',
+      script: `start, move-out runs, internal error => nothing
+               hand off => nothing
+               unmanaged => nothing
+               error ends => nothing
+               2 min => nothing`,
+    },
+    {
+      title: 'is posted if the error has ended before a cancellation',
+      size: 'single',
+      script: `internal error => nothing
+               error ends => nothing
+               cancel => ✅ @operators`,
+    },
+    {
+      title: 'is posted if another migration was handed off before the alert',
+      script: `move out, hand off, resume, next migration, start, move-out runs, internal error => nothing
+               error ends => nothing
+               1 min => ✅ @operators`,
+    },
+  ]);
+});
+
 describe('a result that no one approved', () => {
   testThreadScripts(listNewAlerts, [
     {
