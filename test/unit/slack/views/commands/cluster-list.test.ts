@@ -1,11 +1,11 @@
 /** `/moveout list` while a request's first cluster is on its way from OCP hz to OCP sh. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { getClusterKey } from '../../../../../src/domain/cluster/cluster.ts';
 import { listServerAddresses } from '../../../../../src/domain/cluster/identity.ts';
 import { SEVERITY_ICONS } from '../../../../../src/slack/text/icons.ts';
 import { renderClusterList } from '../../../../../src/slack/views/commands/cluster-list.ts';
 import { ORDERS_CLUSTER } from '../../../../support/domain/clusters.ts';
-import { buildRequest } from '../../../../support/domain/request-builder.ts';
+import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
 import { THREE_MIGRATIONS } from '../../../../support/domain/requests.ts';
 import { buildExample } from '../../../../support/views/example-requests.ts';
 
@@ -55,4 +55,58 @@ it("names a request's cluster beside its link, because the line above may be ano
     { type: 'divider' },
     { elements: [{ text: `Request: ${status.id} (\`payments:1001\`)` }] },
   ]);
+});
+
+describe('while the only entry of OCP sh is Taking Over', () => {
+  const startTakeover = () => buildRequest().approve().moveOut().startTask('takeover');
+  const failTakeover = () => startTakeover().stall({ reason: 'task-failed' });
+
+  it.each<{ title: string; builder: RequestBuilder; hasWarning: boolean }>([
+    { title: 'warns against deleting it after a failed takeover', builder: failTakeover(), hasWarning: true },
+    {
+      title: 'still warns after a hand-off',
+      builder: failTakeover().check({ ocps: [] }).end('handed-off'),
+      hasWarning: true,
+    },
+    { title: "does not warn during Moveout's own takeover", builder: startTakeover(), hasWarning: false },
+    {
+      title: "does not warn during Moveout's own takeover, even if another migration is blocked",
+      builder: buildRequest(THREE_MIGRATIONS)
+        .approve()
+        .stall({ reason: 'blocked' })
+        .nextMigration()
+        .moveOut()
+        .startTask('takeover'),
+      hasWarning: false,
+    },
+  ])('the list names that OCP as managing nothing, and $title', ({ builder, hasWarning }) => {
+    const { request, status, migration } = builder;
+    const entries = migration.clusterSpecs.map((clusterSpec) => ({
+      ...ORDERS_CLUSTER,
+      name: clusterSpec.name,
+      obClusterId: clusterSpec.obClusterId,
+      addresses: listServerAddresses(clusterSpec),
+      ocp: 'sh',
+      status: 'TAKINGOVER',
+    }));
+
+    const text = JSON.stringify(
+      renderClusterList({
+        listings: [
+          { kind: 'readable', ocp: 'hz', clusters: [ORDERS_CLUSTER] },
+          { kind: 'readable', ocp: 'sh', clusters: entries },
+          { kind: 'readable', ocp: 'bj', clusters: [] },
+        ],
+        requests: [{ ...buildExample('running').view, spec: request.spec, status }],
+      }),
+    );
+
+    expect(text.includes('Do not delete an entry')).toBe(hasWarning);
+    expect(text).toContain('Managed by no OCP that Moveout can see · 1 cluster');
+    expect(text.match(/(?<=\*)OCP \w+ · [\w ]+/g)).toEqual([
+      'OCP hz · 1 cluster',
+      'OCP sh · No managed clusters',
+      'OCP bj · No clusters',
+    ]);
+  });
 });
