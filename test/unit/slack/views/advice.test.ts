@@ -5,6 +5,7 @@ import type { PreviousStrategy } from '../../../../src/domain/backup/previous-st
 import type { ClusterCheck } from '../../../../src/domain/cluster/cluster-check.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { formatProxyProcedure } from '../../../../src/slack/views/thread/proxy-procedure.ts';
+import { formatChecklist } from '../../../../src/slack/views/thread/timeline.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { buildClusterSpec } from '../../../support/domain/requests.ts';
 import { buildExample } from '../../../support/views/example-requests.ts';
@@ -17,6 +18,18 @@ describe('the remedy for a failed clock check', () => {
 
     expect(card).toContain('Only if the time is right but OCP cannot measure it');
     expect(card).not.toMatch(/\bping\b/);
+  });
+
+  it.each([
+    { place: 'the card', content: renderCard(buildExample('problem-clock-skew').view) },
+    {
+      place: "a hand-off's steps",
+      content: formatChecklist(buildExample('handed-off-after-clock-check').view),
+    },
+  ])('mentions turning the check back on only after the retry, in $place', ({ content }) => {
+    expect(JSON.stringify(content.blocks)).toMatch(
+      /to false\. Then (click \*Retry|retry the task).*turn it back on after the last migration/,
+    );
   });
 });
 
