@@ -17,6 +17,7 @@ const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly ExampleName[]>> =
     'last-takeover-failed',
     'problem-managed-by-other-ocp',
     'problem-managed-twice',
+    'problem-internal-error',
     'blocked-by-other-manager',
     'follow-up-unmanaged',
     'completed',

@@ -56,6 +56,11 @@ export function formatTakeoverClick(ocp: string): string {
   return `open Clusters in ${ocp}, and click Take over Cluster`;
 }
 
+/** Follows the click for a pair. It states OCP's rule, because the clusters' last known locations can be out of date. */
+export function formatStandbyRule(source: string): string {
+  return `But take a standby over only in the OCP that already manages its primary, even if that is OCP ${source}.`;
+}
+
 // Add Host.
 
 export const ADD_HOST_WARNING =

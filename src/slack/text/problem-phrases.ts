@@ -9,7 +9,7 @@ import { isOverride } from '../../domain/status/recovery-status.ts';
 import { getProblemSeverity, isEndangering } from '../../domain/status/severity.ts';
 import { type ClusterStatus, listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
 import { formatButtonReference } from './actions.ts';
-import { formatTakeoverClick, TAKEOVER_ADVICE } from './console-operations.ts';
+import { formatStandbyRule, formatTakeoverClick, TAKEOVER_ADVICE } from './console-operations.ts';
 import { formatTime } from './dates.ts';
 import { findEntryAdvice } from './entry-advice.ts';
 import { formatFailureWithoutRemedy } from './failures.ts';
@@ -151,6 +151,11 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
       ? `${WAIT_LIMIT_MINUTES} minutes after this error's first alert`
       : `at ${waitLimit}`;
 
+  const hasStandby = listMigrationClusters(status, problem.migrationIndex).length > 1;
+  const takeoverAdvice = hasStandby
+    ? `${formatStandbyRule(status.source)} ${TAKEOVER_ADVICE}`
+    : TAKEOVER_ADVICE;
+
   const isCritical = getProblemSeverity(problem, status) === 'critical';
   return {
     formatButton,
@@ -163,6 +168,6 @@ function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestVie
     ifStuck: `If its log shows no progress, contact OCP ${ocpName}'s administrator.`,
     manualTakeover:
       isCritical &&
-      `If neither console lists the cluster ${takeoverTime}${formatRecordRule(view.spec)}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service or that another OCP lists. Then ${formatTakeoverClick(formatTarget(status))}. ${TAKEOVER_ADVICE} Finally, set up the backups.\n${DELETE_WARNING}`,
+      `If neither console lists the cluster ${takeoverTime}${formatRecordRule(view.spec)}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service or that another OCP lists. Then ${formatTakeoverClick(formatTarget(status))}. ${takeoverAdvice} Finally, set up the backups.\n${DELETE_WARNING}`,
   };
 }

@@ -102,3 +102,21 @@ describe('the time for a manual takeover', () => {
     expect(card).toMatch(/lists the cluster at [^,]*\d\d:\d\d/);
   });
 });
+
+describe.each(['problem-internal-error', 'problem-storage-failed'] as const)(
+  'the manual takeover in %s',
+  (name) => {
+    it("sends a pair's standby to its primary's OCP, which may be the source", () => {
+      const card = JSON.stringify(renderCard(buildExample(name, 'pair').view));
+
+      expect(card).toContain('only in the OCP that already manages its primary, even if that is OCP hz');
+    });
+
+    it('mentions no standby for a single cluster of a batch', () => {
+      const card = JSON.stringify(renderCard(buildExample(name, 'batch').view));
+
+      expect(card).toContain('Take over Cluster');
+      expect(card).not.toContain('standby');
+    });
+  },
+);
