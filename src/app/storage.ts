@@ -54,7 +54,7 @@ export async function connectStorage(
 }
 
 const LEASE_LOST =
-  'Another process has taken over the leader lease, or the stored data was deleted. If the data is intact, restart this process to run it as a standby. Otherwise, see "Troubleshooting" in docs/operations.md.';
+  'Another process has taken over the leader lease, or the stored data was deleted. Restart this process, which becomes a standby if another one leads. If requests are then missing in /moveout status, see "Troubleshooting" in docs/operations.md.';
 const EVENTS_LOST =
   'Moveout still has these events, and writes them back, but other data may be lost too. A plain restart can run a canceled request, so follow "After a database failover" in docs/operations.md now.';
 
