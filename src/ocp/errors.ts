@@ -28,7 +28,7 @@ function formatUnreachableMessage({ name, url, proxy }: OcpConnection, cause: un
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     // A URL has brackets around an IPv6 address.
     if (isIP(url.hostname.replaceAll(/[[\]]/g, '')) !== 0) {
-      return `OCP ${name}'s certificate does not have the IP address in ${urlSetting} as a subject alternative name (${code}). The common name does not count. Reissue the certificate with that alternative name, or use its host name in ${urlSetting} if it has one.`;
+      return `OCP ${name}'s certificate does not have the IP address in ${urlSetting} as a subject alternative name (${code}). The common name does not count. Reissue the certificate with that address as an alternative name of type IP. If the certificate has a host name, you can use that in ${urlSetting} instead.`;
     }
     return `OCP ${name}'s certificate was issued for another host (${code}). Use the certificate's host name in ${urlSetting}.`;
   }

@@ -197,11 +197,11 @@ async function queryRows(
   return rows;
 }
 
-/** Keeps an unusable row from passing for a missing file. `path` is the file or folder that is being read. */
-function requireBytes(value: unknown, path: string): Buffer {
+/** Keeps an unusable row from passing for a missing file. */
+function requireBytes(value: unknown, fileOrFolder: string): Buffer {
   if (Buffer.isBuffer(value)) return value;
   throw new StorageError(
-    `Moveout's database returned an unexpected row for "${path}". Check the table moveout_file, and any proxy or options in MOVEOUT_DATABASE_URL.`,
+    `Moveout's database returned an unexpected row for "${fileOrFolder}". Check the table moveout_file, MOVEOUT_DATABASE_URL and any database proxy.`,
   );
 }
 
