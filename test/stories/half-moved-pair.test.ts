@@ -40,7 +40,7 @@ it.each<{ cause: string; fault: Action }>([
     await trial.waitMinutes(17);
     expect(trial.readCard()).toContain('already manages its primary, even if that is OCP hz');
 
-    // The target refuses the standby.
+    // Against the advice, the user first tries the target, which refuses the standby.
     await useConsole(trial.world, { ocp: 'sh', action: 'takeover' });
     expect(trial.sh.state().tasks).toEqual([]);
     expect(findManager()).toBeUndefined();

@@ -75,8 +75,8 @@ export function planOpenAlert(
       causes,
       summary,
       migrationIndexes,
-      // An internal error is still shown after a hand-off until the running call returns, which must not hide that
-      // decision.
+      // An internal error outlasts a hand-off until the running call returns. Its alert keeps the first number, so that
+      // `planClosingAlert` still finds that hand-off.
       seenSeq: key === INTERNAL_ERROR_KEY ? (previous?.seenSeq ?? seq) : seq,
       goneAt: undefined,
     },

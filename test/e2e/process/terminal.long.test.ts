@@ -50,14 +50,14 @@ describe('with a slow or missing reader', () => {
 
 describe('if its terminal is closed', () => {
   it.for([
-    { output: 'its log', code: '' },
-    // A startup that is under way still prints the demo's address.
-    { output: 'to stdout', code: `process.on('SIGHUP', () => process.stdout.write('Late.'));` },
-  ])('the bot exits with 0, although it still writes $output', async ({ code }, context) => {
+    { output: 'its log', preloaded: '' },
+    // This imitates a startup that prints the demo's address after the terminal has closed.
+    { output: 'to stdout', preloaded: `process.on('SIGHUP', () => process.stdout.write('Late.'));` },
+  ])('the bot exits with 0, although it still writes $output', async ({ preloaded }, context) => {
     skipWithout(context, "util-linux's script");
     const cwd = await createTempDir();
     const env = {
-      ...preload(code),
+      ...preload(preloaded),
       PATH: process.env.PATH,
       MAIN: resolve('dist/main.js'),
       MOVEOUT_LOCAL_PORT: '0',

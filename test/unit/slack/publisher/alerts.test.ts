@@ -228,7 +228,7 @@ describe("an internal error's all-clear", () => {
     },
     {
       // The error is shown until the call that was running at the hand-off has returned.
-      title: 'is not posted if the error outlasts the hand-off, even if its alert is posted again meanwhile',
+      title: "is not posted if the alert is repeated between a hand-off and the error's end",
       script: `start, move-out runs, internal error => nothing
                hand off => nothing
                unmanaged => nothing
