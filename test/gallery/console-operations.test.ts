@@ -40,8 +40,17 @@ const THIRD_OCP = /out of that OCP with Migrate Cluster/;
 const OPERATIONS: readonly OperationCase[] = [
   {
     operation: 'the proxyro password, before a plain move-out',
-    request: /Have ready.*proxyro/,
-    precautions: [/From OceanBase 4\.0 on, .* random, so make sure before the move-out/, ...PROXYRO_RESET],
+    request: /Prepare the takeover (first|before the export)/,
+    precautions: [/Get the proxyro@sys password \(random since OceanBase 4\.0\)/, ...PROXYRO_RESET],
+  },
+  {
+    operation: 'a move-out before which no OCP has checked the root@sys password',
+    request: /Prepare the takeover|cannot be fully checked/,
+    precautions: [
+      /test .*root@sys password by logging in to the database/i,
+      /Change Password in OCP hz/,
+      /After the move-out, a lost password cannot be reset/,
+    ],
   },
   {
     operation: 'the proxyro password, for a manual takeover',

@@ -109,6 +109,8 @@ function buildNightlyProxyForm(migrations: FormModel['migrations']): FormModel {
   });
 }
 
+const installation = { source: { name: 'hz', needsManualExport: true }, targetOcpNames: [] };
+
 const locking = { ...buildExample('rolled-back').view, cardLink: 'https://slack.test/card' };
 
 const MODALS = {
@@ -119,6 +121,17 @@ const MODALS = {
       requiredApprovals: 2,
       approverGroups: ['S0DBA'],
     }),
+  ),
+  'one OCP in an installation': renderForm(buildForm(single, undefined, installation)),
+  'one OCP, a stopped cluster': renderForm(
+    buildForm([[buildClusterFacts({ status: 'STOPPED' })]], undefined, installation),
+  ),
+  'one OCP, a batch with a standby and an OBProxy': renderForm(
+    buildForm(
+      [[buildClusterFacts(standby), buildClusterFacts({ proxyClusters: ['odp-pay'] })], ...batch.slice(1)],
+      undefined,
+      installation,
+    ),
   ),
   'a primary with its standby': renderForm(
     buildForm([[buildClusterFacts(standby), buildClusterFacts()]], 'sh'),

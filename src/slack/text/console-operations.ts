@@ -5,7 +5,6 @@
  */
 
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { listServingProxies, type ProxySpec } from '../../domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../domain/events/events.ts';
 import { hasDefaultProxyro } from '../../domain/observation/precheck.ts';
@@ -13,6 +12,38 @@ import { listProxiesMovingFirst } from '../../domain/preflight/proxy-plan.ts';
 import { formatProxies, selectPlural } from './lists.ts';
 import { compact } from './mrkdwn.ts';
 import type { Warning } from './warning.ts';
+
+// Testing the root@sys password ("Change the password").
+
+/** OceanBase has no way to reset it (oceanbase/oceanbase#1011), and the move-out deletes the copy with which OCP can. */
+const LOST_PASSWORD_WARNING = 'After the move-out, a lost password cannot be reset.';
+
+/** Says to test the password before a plain move-out, in which nothing checks it. */
+export function formatRootPasswordPreparation(spec: RequestSpec): string {
+  const clusterSpecs = spec.migrations.flat();
+  return compact([
+    `*Test ${selectPlural(clusterSpecs.length, 'the', "each cluster's")} \`root@sys\` password* by logging in to the database.`,
+    clusterSpecs.some(({ status }) => status === 'STOPPED') && 'A stopped cluster must be started for that.',
+    `If it is wrong or unknown, ${formatPasswordChange(spec)}.`,
+    LOST_PASSWORD_WARNING,
+  ]).join(' ');
+}
+
+/** Asks for that test in a request whose precheck may have skipped the password. The request and any export keep the old one. */
+export function formatRootPasswordCheck(spec: RequestSpec): string {
+  return [
+    'Before the approval, the requester must test the submitted `root@sys` password by logging in to the database.',
+    `If it is wrong, cancel this request, and ${formatPasswordChange(spec)}.`,
+    `Then make a new request${spec.exportedInConsole ? ' with a new export' : ''}.`,
+    LOST_PASSWORD_WARNING,
+  ].join(' ');
+}
+
+/** Formats the click as a clause. It does not ask for the old password. */
+function formatPasswordChange({ source, migrations }: RequestSpec): string {
+  const hasStandby = migrations.flat().some(({ type }) => type === 'STANDBY');
+  return `use the cluster's Change Password in OCP ${source}${hasStandby ? ' (for a standby, do that on its primary)' : ''}`;
+}
 
 // Getting the proxyro password ("Manage the proxyro account").
 
@@ -28,9 +59,9 @@ export function formatProxyroReset(subject = '`proxyro@sys` password'): string {
 }
 
 /** Says to settle the password before a plain move-out, in which nothing checks it. */
-export function formatProxyroPreparation(clusterSpecs: readonly ClusterSpec[]): string {
-  if (clusterSpecs.every(hasDefaultProxyro)) return formatProxyroReset();
-  return `From OceanBase 4.0 on, the \`proxyro@sys\` password is random, so make sure before the move-out that someone knows it. ${formatProxyroReset('one')}`;
+export function formatProxyroPreparation({ migrations }: RequestSpec): string {
+  const origin = migrations.flat().every(hasDefaultProxyro) ? '' : ' (random since OceanBase 4.0)';
+  return `Get the \`proxyro@sys\` password${origin}. ${formatProxyroReset('one')}`;
 }
 
 /** Follows the advice to reset an OBProxy's own password, in mrkdwn. */
