@@ -185,6 +185,11 @@ describe('an error that is wrapped as a SlackError', () => {
       error: buildNetworkError('ENOTFOUND'),
       advice: 'SLACK_API_URL',
     },
+    {
+      title: 'says where a proxy belongs if Slack is unreachable, and that the failed address may be its own',
+      error: buildNetworkError('ECONNREFUSED'),
+      advice: /put HTTPS_PROXY into Moveout's settings.*may be the proxy's/,
+    },
   ])('$title', ({ error, advice }) => {
     expect(formatSetupAdvice(error, 'SLACK_BOT_TOKEN')).toMatch(advice);
     expect(wrapSlackError(error)).toHaveProperty('name', 'SlackError');
