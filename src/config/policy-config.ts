@@ -70,6 +70,15 @@ export function findApprovalIssues(env: Environment): string[] {
   ];
 }
 
+/** Warns if hours or dates are in UTC only by default. `env` has no empty values. */
+export function findTimezoneWarnings(env: Environment): string[] {
+  const names = ['MOVEOUT_OFF_PEAK', 'MOVEOUT_FREEZE'].filter((name) => name in env);
+  if (names.length === 0 || 'MOVEOUT_TIMEZONE' in env) return [];
+  return [
+    `MOVEOUT_TIMEZONE is not set, so Moveout reads ${names.join(' and ')} in UTC. Set it to your time zone, such as Asia/Shanghai, or to UTC.`,
+  ];
+}
+
 export function toCalendar(settings: z.infer<typeof policyEnvSchema>): Calendar {
   const { MOVEOUT_TIMEZONE: timezone, MOVEOUT_OFF_PEAK: hours = '', MOVEOUT_FREEZE: dates = '' } = settings;
   const [offPeak, freeze] = [parseOffPeak(hours), parseFreeze(dates, timezone)];

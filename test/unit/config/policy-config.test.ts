@@ -88,6 +88,34 @@ describe('the calendar', () => {
     ]);
   });
 
+  it.each<{ title: string; settings: Record<string, string>; warningCount: number }>([
+    {
+      title: 'warns that off-peak hours without a time zone are in UTC',
+      settings: { MOVEOUT_OFF_PEAK: 'Mon-Fri 22:00-06:00' },
+      warningCount: 1,
+    },
+    {
+      title: 'warns about a freeze if the time zone is empty',
+      settings: { MOVEOUT_FREEZE: '2026-11-11', MOVEOUT_TIMEZONE: '' },
+      warningCount: 1,
+    },
+    {
+      title: 'warns only once about both',
+      settings: { MOVEOUT_OFF_PEAK: 'Mon-Fri 22:00-06:00', MOVEOUT_FREEZE: '2026-11-11' },
+      warningCount: 1,
+    },
+    {
+      title: 'does not warn about an explicit UTC',
+      settings: { MOVEOUT_OFF_PEAK: 'Mon-Fri 22:00-06:00', MOVEOUT_TIMEZONE: 'UTC' },
+      warningCount: 0,
+    },
+    { title: 'needs no time zone without hours or dates', settings: {}, warningCount: 0 },
+  ])('$title', ({ settings, warningCount }) => {
+    const { warnings } = loadChangedConfig(settings);
+
+    expect(warnings).toEqual(Array(warningCount).fill(expect.stringContaining('MOVEOUT_TIMEZONE')));
+  });
+
   it('rejects the time zone CST, which may mean China or the central United States', () => {
     expect(listBlamedSettings({ MOVEOUT_TIMEZONE: 'CST' })).toEqual(['MOVEOUT_TIMEZONE']);
   });
