@@ -1,4 +1,4 @@
-/** How the built bot stops. */
+/** How the built bot stops, and what it does on a signal. */
 import { readdir, readFile, rename } from 'node:fs/promises';
 import { IncomingMessage, Server } from 'node:http';
 import { join } from 'node:path';
@@ -74,6 +74,22 @@ it('logs SIGHUP, and cleans up before it exits', async (context) => {
   expect(await bot.exited).toEqual({ code: 0, signal: null });
   expect(bot.stderr()).toContain('"message":"stopping","signal":"SIGHUP"');
   expect(await readdir(bot.cwd)).toEqual([]);
+});
+
+it('opens no debugger on SIGUSR1, and still responds', async (context) => {
+  skipWithout(context, 'signals');
+  const bot = await startCommand('start --fresh', { NODE_OPTIONS: '--inspect-port=0' });
+  const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
+  const ada = new UserDriver(url, 'U0ADA');
+
+  bot.kill('SIGUSR1');
+  await ada.runCommand('/moveout payments');
+  await submitMigrationForm(ada);
+  await waitForCardAction(ada, 'approve', 'payments');
+
+  bot.kill('SIGTERM');
+  expect(await bot.exited).toEqual({ code: 0, signal: null });
+  expect(bot.stderr()).not.toContain('Debugger');
 });
 
 it('exits, and names both possible causes, if its data directory disappears', async (context) => {
