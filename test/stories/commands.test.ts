@@ -20,6 +20,18 @@ const OVERVIEW_COMMANDS = ['status', 'status hz', 'list', 'history'];
 const rejectAsBusy = rejectWith(400, 'OBE19999', 'Too busy.');
 
 describe('a command with a name', () => {
+  it('takes an ID with a character too few or too many for a request, and a name in lower case for a cluster', () =>
+    runTrial({}, async ({ slack, openForm }) => {
+      for (const id of ['MO-R85H2', 'MO-R85H2XY']) {
+        expect(await slack.ask(`status ${id}`)).toContain(formatUnknownRequest(id));
+        expect((await openForm(id)).text()).toContain('no request');
+      }
+
+      for (const name of ['mo-prod', 'mo-stage']) {
+        expect(await slack.ask(`status ${name}`)).toContain('no cluster');
+      }
+    }));
+
   it('finds requests by ID, cluster and OCP, preferring one that has yet to migrate the cluster', () =>
     runTrial({ requests, isTargetEmpty: true }, async ({ request, waitMinutes, slack, closeFollowUps }) => {
       const cancelButton = 'cancel';
