@@ -114,7 +114,12 @@ const OPERATIONS: readonly OperationCase[] = [
   {
     operation: 'the repair of a rejected move-out',
     request: /did not accept the move-out[\s\S]*Fix what/,
-    precautions: [/Do not use Migrate Cluster/],
+    precautions: [/Do not use Migrate Cluster in the console/],
+  },
+  {
+    operation: 'the clearing of a Taking Over entry',
+    request: /left over from an unfinished takeover|Advice\n.*as Taking Over/,
+    precautions: [/do not delete (that|such an) entry/, /Do not use Migrate Cluster on/],
   },
   {
     operation: 'a release',
@@ -237,7 +242,7 @@ describe('a precaution appears only where it applies', () => {
     {
       title: 'a rejected takeover has no word about a move-out',
       request: /did not accept the takeover/,
-      precaution: /Do not use Migrate Cluster/,
+      precaution: /Do not use Migrate Cluster in the console/,
     },
   ])('so $title', ({ precaution, ...selection }) => {
     const cautioned = listScreens(selection).filter(({ text }) => precaution.test(text));
