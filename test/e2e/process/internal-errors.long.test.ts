@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { submitMoveOutForm } from '../../support/app/app-harness.ts';
 import { clickCardAction, waitForFinishedCard } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
-import { findFreePort } from '../../support/system/free-port.ts';
+import { reservePort } from '../../support/system/port-reservation.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { preload, startCommand } from './command.ts';
 
@@ -24,7 +24,7 @@ describe('the minified build', () => {
       return filter.apply(this, args);
     };
     process.on('SIGUSR2', () => (Array.prototype.filter = filter));`;
-    const port = await findFreePort();
+    const port = await reservePort();
     const child = await startCommand('start', {
       ...preload(script),
       MOVEOUT_METRICS_PORT: String(port),

@@ -9,7 +9,7 @@ import { createLogger } from '../../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { buildRequest } from '../../support/domain/request-builder.ts';
 import { ADA, buildClusterSpec } from '../../support/domain/requests.ts';
-import { findFreePort } from '../../support/system/free-port.ts';
+import { reservePort } from '../../support/system/port-reservation.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 
@@ -89,7 +89,7 @@ describe('a running Moveout', () => {
   });
 
   it('serves health as a standby, and as the leader deletes stale secrets and reports damage and a lost lease', async () => {
-    const port = await findFreePort();
+    const port = await reservePort();
     const fetchHealth = async () =>
       JSON.parse(await (await fetch(`http://127.0.0.1:${port}/healthz`)).text());
     const options = await prepareApp({ MOVEOUT_METRICS_PORT: String(port) });

@@ -12,7 +12,7 @@ import type { Environment } from '../../../src/config/env.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { OperationalError } from '../../../src/ports/errors.ts';
 import { replyWithError, startStubOcpServer } from '../../support/ocp/stub-server.ts';
-import { findFreePort } from '../../support/system/free-port.ts';
+import { reservePort } from '../../support/system/port-reservation.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 
 /** Moveout's data directory, which does not exist yet. */
@@ -98,7 +98,7 @@ describe('a failed startup', () => {
 describe('a failed startup in practice mode', () => {
   it('names the URL setting of an OCP that cannot be reached', async () => {
     const { message } = await captureStartupError(
-      buildPracticeEnv(`http://127.0.0.1:${await findFreePort()}`),
+      buildPracticeEnv(`http://127.0.0.1:${await reservePort()}`),
     );
 
     expect(message).toMatch(/ECONNREFUSED.*check OCP_HZ_URL/);
@@ -124,7 +124,7 @@ describe('a failed startup in practice mode', () => {
   });
 
   it('has already logged that the real data directory is not used for practice', async () => {
-    const env = buildPracticeEnv(`http://127.0.0.1:${await findFreePort()}`);
+    const env = buildPracticeEnv(`http://127.0.0.1:${await reservePort()}`);
 
     const { log } = await captureStartupError({ ...env, MOVEOUT_DATA_DIR: '/var/lib/moveout' });
 

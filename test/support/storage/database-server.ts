@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { type WatchedProcess, watchProcess } from '../process/bot-process.ts';
-import { findFreePort } from '../system/free-port.ts';
+import { reservePort } from '../system/port-reservation.ts';
 import { waitUntil } from '../system/wait-until.ts';
 
 export interface DatabaseEngine {
@@ -125,7 +125,7 @@ export type DatabaseServer = Awaited<ReturnType<typeof startDatabase>>;
 /** Starts a database server and waits until it accepts queries. */
 export async function startDatabase(engine: DatabaseEngine) {
   const directory = await mkdtemp(join(tmpdir(), 'moveout-database-'));
-  const port = await findFreePort();
+  const port = await reservePort();
   await engine.prepare(directory);
   const root = { host: '127.0.0.1', port, user: 'root' };
 

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished } from 'vitest';
-import { findFreePort } from '../system/free-port.ts';
+import { reservePort } from '../system/port-reservation.ts';
 import { configureMariaDb, type DatabaseServer, startDatabase } from './database-server.ts';
 
 /** Starts both servers with an empty database, until the test finishes. At first, the primary gets every statement. */
@@ -23,7 +23,7 @@ export async function startReplicatedDatabase() {
     clients.push(client);
     forwardStatements(client, route, stopReplicationIfDue).catch(() => client.destroy());
   });
-  const port = await findFreePort();
+  const port = await reservePort();
   await once(proxy.listen(port, '127.0.0.1'), 'listening');
   onTestFinished(() => void proxy.close());
 

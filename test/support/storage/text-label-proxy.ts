@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import { onTestFinished } from 'vitest';
-import { findFreePort } from '../system/free-port.ts';
+import { reservePort } from '../system/port-reservation.ts';
 
 const BINARY_CHARSET = 63;
 const UTF8MB4_BIN_CHARSET = 46;
@@ -18,7 +18,7 @@ export async function startTextLabelProxy(url: string): Promise<string> {
     pipeline(client, server, relabelPackets, client, () => server.destroy());
   });
 
-  const proxyPort = await findFreePort();
+  const proxyPort = await reservePort();
   await once(proxy.listen(proxyPort, '127.0.0.1'), 'listening');
   onTestFinished(() => void proxy.close());
   return url.replace(`:${port}/`, `:${proxyPort}/`);

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { onTestFinished } from 'vitest';
-import { findFreePort } from '../../../support/system/free-port.ts';
+import { reservePort } from '../../../support/system/port-reservation.ts';
 
 /** The payloads of a response's packets, in Latin-1. Without any, the server hangs up. */
 export type QueryReply = readonly string[];
@@ -59,7 +59,7 @@ export async function startDatabaseStub(respond: (sql: string) => QueryReply): P
   });
   // This times out if a connection is left open, which could hold a lock.
   onTestFinished(() => server[Symbol.asyncDispose]());
-  const port = await findFreePort();
+  const port = await reservePort();
   await once(server.listen(port, '127.0.0.1'), 'listening');
   return `mysql://moveout:hidden@127.0.0.1:${port}/moveout`;
 }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 
 /** Finds a loopback port that is currently free, for a process that needs its port in advance. */
-export async function findFreePort(): Promise<number> {
+export async function reservePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();
