@@ -11,6 +11,7 @@ export interface WatchedProcess {
   stderr(): string;
   /** Resolves when the process exits. The code is null if a signal terminated it. */
   readonly exited: Promise<{ readonly code: number | null; readonly signal: NodeJS.Signals | null }>;
+  hasExited(): boolean;
   /** Waits for a match on stdout or stderr and returns it. Throws if the process exits first. */
   waitForOutput(pattern: RegExp, waitOptions?: WaitOptions): Promise<string>;
   kill(signal: NodeJS.Signals): void;
@@ -48,6 +49,7 @@ export function watchProcess(child: ChildProcess): WatchedProcess {
     stdout: () => stdout,
     stderr: () => stderr,
     exited,
+    hasExited: () => hasExited,
     waitForOutput: async (pattern, waitOptions) => {
       const getOutput = () => `${stdout}\n${stderr}`;
       const match = await waitUntil(

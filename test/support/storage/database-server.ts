@@ -138,12 +138,11 @@ export async function startDatabase(engine: DatabaseEngine) {
     // A killed server leaves a stale PID file behind.
     await rm(join(directory, 'run', 'seekdb.pid'), { force: true });
     const server = engine.start(directory, port);
-    const isReady = () =>
-      query('select 1').then(
-        () => true,
-        () => undefined,
-      );
-    await waitUntil(isReady, () => `${engine.name} did not start:\n${server.stderr()}`, {
+    const probe = () => {
+      if (server.hasExited()) throw new Error(`${engine.name} exited during its start:\n${server.stderr()}`);
+      return query('select 1').catch(() => undefined);
+    };
+    await waitUntil(probe, () => `${engine.name} did not start:\n${server.stderr()}`, {
       timeoutMs: 60_000,
     });
     for (const setting of UNUSUAL_GLOBAL_SETTINGS) await query(`set global ${setting}`);
