@@ -449,6 +449,23 @@ describe('the lease', () => {
 
     await expect(lease.acquire(CALLBACKS)).rejects.toThrow('MOVEOUT_KEY_FILE');
   });
+
+  it('is waited for, and then taken, if another process renews it with the same key', async () => {
+    const leader = await openScripted({}, { secret: 'shared key' });
+    await leader.lease.acquire(CALLBACKS);
+    const [, mark = ''] = /mark = '(\w+)'/.exec(leader.lastSql['take lease'] ?? '') ?? [];
+    // The standby sees one renewal, and then a free lease. The driver returns the mark's column as a Buffer.
+    const leaseRows = [
+      encodeRow({ holder: 'leader', renewal: '1', mark }),
+      encodeRow({ holder: 'leader', renewal: '2', mark }),
+      encodeRow({ holder: '', renewal: '2', mark }),
+    ];
+    const standby = await openScripted({ 'read lease': leaseRows }, { secret: 'shared key' });
+
+    await standby.lease.acquire(CALLBACKS);
+
+    expect(standby.received.slice(-4)).toEqual(['read lease', 'read lease', 'read lease', 'take lease']);
+  });
 });
 
 describe('a database without tables', () => {
