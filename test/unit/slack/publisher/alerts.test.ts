@@ -209,6 +209,15 @@ describe('an all-clear', () => {
                next subtask, task fails, 2 min => ❌ @operators
                retry, 2 min => nothing`,
     },
+    {
+      // The hand-off pauses the request, and Ada gets the notice of that.
+      title: 'is posted for a blockage even if another migration is handed off right after its end',
+      script: `blocked as busy => ❌ @operators
+               next migration, start, move-out runs => nothing
+               previous migration, problem clears => nothing
+               next migration, hand off => ⏸️ <@U0ADA>
+               1 min => ✅ @operators`,
+    },
   ]);
 });
 
