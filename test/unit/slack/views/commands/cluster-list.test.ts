@@ -1,6 +1,7 @@
 /** `/moveout list` while a request's first cluster is on its way from OCP hz to OCP sh. */
 import { describe, expect, it } from 'vitest';
 import { getClusterKey } from '../../../../../src/domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../../../../src/domain/cluster/cluster-spec.ts';
 import { listServerAddresses } from '../../../../../src/domain/cluster/identity.ts';
 import { SEVERITY_ICONS } from '../../../../../src/slack/text/icons.ts';
 import { renderClusterList } from '../../../../../src/slack/views/commands/cluster-list.ts';
@@ -8,6 +9,17 @@ import { ORDERS_CLUSTER } from '../../../../support/domain/clusters.ts';
 import { buildRequest, type RequestBuilder } from '../../../../support/domain/request-builder.ts';
 import { THREE_MIGRATIONS } from '../../../../support/domain/requests.ts';
 import { buildExample } from '../../../../support/views/example-requests.ts';
+
+const OCP_TITLE = /(?<=\*)OCP \w+ · [\w ]+/g;
+
+const buildTakingOverEntry = (clusterSpec: ClusterSpec) => ({
+  ...ORDERS_CLUSTER,
+  name: clusterSpec.name,
+  obClusterId: clusterSpec.obClusterId,
+  addresses: listServerAddresses(clusterSpec),
+  ocp: 'sh',
+  status: 'TAKINGOVER',
+});
 
 it.each([
   { ocp: 'hz', status: 'MOVINGOUT' },
@@ -81,14 +93,7 @@ describe('while the only entry of OCP sh is Taking Over', () => {
     },
   ])('the list names that OCP as managing nothing, and $title', ({ builder, hasWarning }) => {
     const { request, status, migration } = builder;
-    const entries = migration.clusterSpecs.map((clusterSpec) => ({
-      ...ORDERS_CLUSTER,
-      name: clusterSpec.name,
-      obClusterId: clusterSpec.obClusterId,
-      addresses: listServerAddresses(clusterSpec),
-      ocp: 'sh',
-      status: 'TAKINGOVER',
-    }));
+    const entries = migration.clusterSpecs.map(buildTakingOverEntry);
 
     const text = JSON.stringify(
       renderClusterList({
@@ -103,10 +108,24 @@ describe('while the only entry of OCP sh is Taking Over', () => {
 
     expect(text.includes('Do not delete an entry')).toBe(hasWarning);
     expect(text).toContain('Managed by no OCP that Moveout can see · 1 cluster');
-    expect(text.match(/(?<=\*)OCP \w+ · [\w ]+/g)).toEqual([
+    expect(text.match(OCP_TITLE)).toEqual([
       'OCP hz · 1 cluster',
       'OCP sh · No managed clusters',
       'OCP bj · No clusters',
     ]);
   });
+});
+
+it('counts the other cluster of an OCP with a Taking Over entry, and does not say that it manages nothing', () => {
+  const { request, status, migration } = buildRequest().approve().moveOut().startTask('takeover');
+  const entries = migration.clusterSpecs.map(buildTakingOverEntry);
+
+  const text = JSON.stringify(
+    renderClusterList({
+      listings: [{ kind: 'readable', ocp: 'sh', clusters: [...entries, { ...ORDERS_CLUSTER, ocp: 'sh' }] }],
+      requests: [{ ...buildExample('running').view, spec: request.spec, status }],
+    }),
+  );
+
+  expect(text.match(OCP_TITLE)).toEqual(['OCP sh · 1 cluster']);
 });
