@@ -40,17 +40,22 @@ const THIRD_OCP = /out of that OCP with Migrate Cluster/;
 const OPERATIONS: readonly OperationCase[] = [
   {
     operation: 'the proxyro password, before a plain move-out',
-    request: /Prepare the takeover (first|before the export)/,
-    precautions: [/Get the proxyro@sys password \(random since OceanBase 4\.0\)/, ...PROXYRO_RESET],
+    request: /Prepare the takeover first/,
+    precautions: [/Get the proxyro@sys password \(random from OceanBase 4\.0\)/, ...PROXYRO_RESET],
   },
   {
     operation: 'a move-out before which no OCP has checked the root@sys password',
     request: /Prepare the takeover|cannot be fully checked/,
     precautions: [
-      /test .*root@sys password by logging in to the database/i,
-      /Change Password in OCP hz/,
-      /After the move-out, a lost password cannot be reset/,
+      /test.* root@sys password by logging in to the database/i,
+      /a lost one cannot be reset after the move-out/,
+      /If no one knows .*, open the cluster in OCP hz.* click Change Password/,
     ],
+  },
+  {
+    operation: 'Change Password, in a form that asks for an export',
+    request: /Change Password[\s\S]*Batch Export/,
+    precautions: [/Change Password, and repeat any export/],
   },
   {
     operation: 'the proxyro password, for a manual takeover',

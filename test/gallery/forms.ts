@@ -109,7 +109,7 @@ function buildNightlyProxyForm(migrations: FormModel['migrations']): FormModel {
   });
 }
 
-const installation = { source: { name: 'hz', needsManualExport: true }, targetOcpNames: [] };
+const singleOcpWithManualExport = { source: { name: 'hz', needsManualExport: true }, targetOcpNames: [] };
 
 const locking = { ...buildExample('rolled-back').view, cardLink: 'https://slack.test/card' };
 
@@ -122,15 +122,15 @@ const MODALS = {
       approverGroups: ['S0DBA'],
     }),
   ),
-  'one OCP in an installation': renderForm(buildForm(single, undefined, installation)),
+  'one OCP, with a manual export': renderForm(buildForm(single, undefined, singleOcpWithManualExport)),
   'one OCP, a stopped cluster': renderForm(
-    buildForm([[buildClusterFacts({ status: 'STOPPED' })]], undefined, installation),
+    buildForm([[buildClusterFacts({ status: 'STOPPED' })]], undefined, singleOcpWithManualExport),
   ),
   'one OCP, a batch with a standby and an OBProxy': renderForm(
     buildForm(
-      [[buildClusterFacts(standby), buildClusterFacts({ proxyClusters: ['odp-pay'] })], ...batch.slice(1)],
+      [[buildClusterFacts(standby), buildClusterFacts({ proxyClusters: ['odp-pay'] })], ...batch.slice(1, 2)],
       undefined,
-      installation,
+      singleOcpWithManualExport,
     ),
   ),
   'a primary with its standby': renderForm(

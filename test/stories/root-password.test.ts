@@ -1,7 +1,4 @@
-/**
- * The requester has a wrong root@sys password, and does what Moveout says. The simulated console's Change Password is a
- * change of the cluster.
- */
+/** The requester does what Moveout says about the root@sys password. `changePassword` stands in for the console. */
 
 import { describe, expect, it } from 'vitest';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
@@ -28,13 +25,13 @@ async function submitWithPassword(trial: Trial, form: ModalDriver, password: str
   expect(await trial.complete(form)).toBeUndefined();
 }
 
-describe('a wrong root@sys password', () => {
+describe('the root@sys password', () => {
   it('is replaced while the form of a plain move-out is open, and the takeover works with the new one', () =>
     runTrial({}, async (trial) => {
       const form = await trial.openForm();
       await form.select(FIELDS.target, NO_TARGET);
       await trial.settle(form);
-      expect(form.text()).toMatch(/Change Password in OCP hz[\s\S]*Export the credentials now/);
+      expect(form.text()).toMatch(/Change Password, and repeat any export[\s\S]*Export the credentials now/);
 
       await changePassword(trial);
       expect(await trial.complete(form)).toBeUndefined();
@@ -44,11 +41,11 @@ describe('a wrong root@sys password', () => {
       expect(listManagers(trial)).toEqual(['sh']);
     }));
 
-  it('passes an incomplete precheck, and is replaced in a new request that needs a new export', () =>
+  it('may be wrong after an incomplete precheck, and is then replaced in a new request with a new export', () =>
     runTrial({ ocp }, async (trial) => {
       await submitWithPassword(trial, await trial.openForm(), 'wrong-password');
       await trial.waitMinutes(1);
-      expect(trial.readCard()).toMatch(/cancel this request.*Change Password.*with a new export/);
+      expect(trial.readCard()).toMatch(/cancel this request.*Change Password.*repeat any export/);
 
       await trial.decide('cancel');
       await changePassword(trial);

@@ -15,34 +15,32 @@ import type { Warning } from './warning.ts';
 
 // Testing the root@sys password ("Change the password").
 
-/** OceanBase has no way to reset it (oceanbase/oceanbase#1011), and the move-out deletes the copy with which OCP can. */
-const LOST_PASSWORD_WARNING = 'After the move-out, a lost password cannot be reset.';
+/** OCP changes the password with its stored copy, which the move-out deletes. See also oceanbase/oceanbase#1011. */
+const HOW_AND_WHY_TO_TEST =
+  'by logging in to the database, because a lost one cannot be reset after the move-out.';
 
-/** Says to test the password before a plain move-out, in which nothing checks it. */
+/** Says to test the `root@sys` password before a plain move-out, in which nothing checks it. */
 export function formatRootPasswordPreparation(spec: RequestSpec): string {
   const clusterSpecs = spec.migrations.flat();
   return compact([
-    `*Test ${selectPlural(clusterSpecs.length, 'the', "each cluster's")} \`root@sys\` password* by logging in to the database.`,
-    clusterSpecs.some(({ status }) => status === 'STOPPED') && 'A stopped cluster must be started for that.',
-    `If it is wrong or unknown, ${formatPasswordChange(spec)}.`,
-    LOST_PASSWORD_WARNING,
+    `*Test ${selectPlural(clusterSpecs.length, 'the', "each cluster's")} \`root@sys\` password* ${HOW_AND_WHY_TO_TEST}`,
+    clusterSpecs.some(({ status }) => status === 'STOPPED') && 'Start a stopped cluster for this test.',
+    `If no one knows the password, ${formatPasswordChange(spec)}.`,
   ]).join(' ');
 }
 
-/** Asks for that test in a request whose precheck may have skipped the password. The request and any export keep the old one. */
+/** Asks for a test of the `root@sys` password after an incomplete precheck. A request's password cannot be edited. */
 export function formatRootPasswordCheck(spec: RequestSpec): string {
-  return [
-    'Before the approval, the requester must test the submitted `root@sys` password by logging in to the database.',
-    `If it is wrong, cancel this request, and ${formatPasswordChange(spec)}.`,
-    `Then make a new request${spec.exportedInConsole ? ' with a new export' : ''}.`,
-    LOST_PASSWORD_WARNING,
-  ].join(' ');
+  return `Approve only after the requester has tested this request's \`root@sys\` password ${HOW_AND_WHY_TO_TEST} If it is wrong, cancel this request. If no one knows the right one, ${formatPasswordChange(spec)}. Then make a new request.`;
 }
 
-/** Formats the click as a clause. It does not ask for the old password. */
-function formatPasswordChange({ source, migrations }: RequestSpec): string {
+/** Formats the steps of Change Password as a clause. OCP does not ask for the old password, which an export still has. */
+function formatPasswordChange({ source, migrations, exportedInConsole }: RequestSpec): string {
   const hasStandby = migrations.flat().some(({ type }) => type === 'STANDBY');
-  return `use the cluster's Change Password in OCP ${source}${hasStandby ? ' (for a standby, do that on its primary)' : ''}`;
+  const page = `open the cluster in OCP ${source}${hasStandby ? ' (for a standby, its primary)' : ''}`;
+  return exportedInConsole
+    ? `${page}, click Change Password, and repeat any export`
+    : `${page}, and click Change Password`;
 }
 
 // Getting the proxyro password ("Manage the proxyro account").
@@ -60,7 +58,7 @@ export function formatProxyroReset(subject = '`proxyro@sys` password'): string {
 
 /** Says to settle the password before a plain move-out, in which nothing checks it. */
 export function formatProxyroPreparation({ migrations }: RequestSpec): string {
-  const origin = migrations.flat().every(hasDefaultProxyro) ? '' : ' (random since OceanBase 4.0)';
+  const origin = migrations.flat().every(hasDefaultProxyro) ? '' : ' (random from OceanBase 4.0)';
   return `Get the \`proxyro@sys\` password${origin}. ${formatProxyroReset('one')}`;
 }
 

@@ -1,10 +1,12 @@
 /** Where and when the form lists what to prepare for a manual takeover. By default, it moves `orders:1002` out of hz. */
 import { describe, expect, it } from 'vitest';
+import { filterObjects } from '../../../../../src/simulators/slack/shared/json.ts';
 import { listVisibleFields } from '../../../../../src/slack/form/fields/fields.ts';
 import { PREPARATION_FIELD } from '../../../../../src/slack/form/fields/preparation.ts';
 import type { FormModel } from '../../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../../src/slack/form/view.ts';
 import { buildClusterFacts } from '../../../../support/domain/clusters.ts';
+import { flattenBlocks } from '../../../../support/slack/block-text.ts';
 import { buildForm } from '../../../../support/views/forms.ts';
 
 const ordinary = buildClusterFacts({ obVersion: '4.2.5.3' });
@@ -35,18 +37,14 @@ describe('the list of preparations', () => {
     expect(PREPARATION_FIELD.render(buildForm([[ordinary]]))).toMatchObject([{ expand: true }]);
   });
 
-  it('leaves at most 45 words before the host checkboxes of an ordinary form with one OCP', () => {
-    const { blocks } = renderForm(buildForm([[ordinary]], undefined, { targetOcpNames: [] })).view;
+  it("leaves at most 45 words above the host checkboxes with one OCP, so that a phone's first screen has them", () => {
+    const { view } = renderForm(buildForm([[ordinary]], undefined, { targetOcpNames: [] }));
 
-    const hostsIndex = blocks.findIndex(({ block_id }) => block_id === 'hosts');
-    const [textAbove = ''] = JSON.stringify(blocks.slice(0, hostsIndex + 1)).split('"element"');
-    const texts = [...textAbove.matchAll(/"text":"([^"]*)"/g)].map(([, text]) => text);
-    expect(
-      texts
-        .join(' ')
-        .replaceAll('\\n', ' ')
-        .match(/\S*\w\S*/g)?.length,
-    ).toBeLessThanOrEqual(45);
+    const [textAbove = ''] = flattenBlocks(filterObjects(JSON.parse(JSON.stringify(view.blocks)))).split(
+      '[x]',
+    );
+
+    expect(textAbove.trim().split(/\s+/).length).toBeLessThanOrEqual(45);
   });
 
   it.each<{
@@ -68,8 +66,8 @@ describe('the list of preparations', () => {
       withoutIt: [[ordinary], [old]],
     },
     {
-      title: 'sends the change of a password to the primary only if there is a standby',
-      precaution: /on its primary/,
+      title: 'says to change the password on the primary only if there is a standby',
+      precaution: /its primary/,
       withIt: [[standby, ordinary]],
       withoutIt: [[ordinary], [old]],
     },
