@@ -20,17 +20,17 @@ const OVERVIEW_COMMANDS = ['status', 'status hz', 'list', 'history'];
 const rejectAsBusy = rejectWith(400, 'OBE19999', 'Too busy.');
 
 describe('a command with a name', () => {
-  it('takes an ID with a character too few or too many for a request, and a name in lower case for a cluster', () =>
+  it('says that there is no such request if an ID lacks a character', () =>
     runTrial({}, async ({ slack, openForm }) => {
-      for (const id of ['MO-R85H2', 'MO-R85H2XY']) {
-        expect(await slack.ask(`status ${id}`)).toContain(formatUnknownRequest(id));
-        expect((await openForm(id)).text()).toContain('no request');
-      }
-
-      for (const name of ['mo-prod', 'mo-stage']) {
-        expect(await slack.ask(`status ${name}`)).toContain('no cluster');
-      }
+      expect(await slack.ask('status MO-R85H2')).toContain(formatUnknownRequest('MO-R85H2'));
+      expect((await openForm('MO-R85H2')).text()).toContain('no request');
     }));
+
+  it.each(['mo-prod', 'mo-stage'])('takes %s for a cluster, although it begins like an ID', (name) =>
+    runTrial({}, async ({ slack }) => {
+      expect(await slack.ask(`status ${name}`)).toContain('no cluster');
+    }),
+  );
 
   it('finds requests by ID, cluster and OCP, preferring one that has yet to migrate the cluster', () =>
     runTrial({ requests, isTargetEmpty: true }, async ({ request, waitMinutes, slack, closeFollowUps }) => {

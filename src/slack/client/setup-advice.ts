@@ -85,5 +85,5 @@ function formatNetworkAdvice(cause: Error): string {
     return `The proxy refused to connect to Slack (HTTP ${proxyStatus}). Check HTTPS_PROXY, and that the proxy allows slack.com and its subdomains.`;
   }
 
-  return `Slack is unreachable (${cause.message}). Check the network and SLACK_API_URL. If Slack needs a proxy, put HTTPS_PROXY into Moveout's settings, because a service does not see your shell's. If it is already there, check the proxy too: the address that failed may be the proxy's.`;
+  return `Slack is unreachable (${cause.message}). Check the network and SLACK_API_URL. If this machine needs a proxy, put HTTPS_PROXY into Moveout's settings, and not only into your shell. If it is already there, check the proxy too: the address that failed may be the proxy's.`;
 }

@@ -141,6 +141,9 @@ export function formatProxyMoveOut(source: string): string {
 export const CONSOLE_MOVE_OUT_WARNING =
   "Do not use Migrate Cluster in the console instead, which skips Moveout's checks of hosts and OBProxies.";
 
+/** Follows a sentence about a Taking Over entry that an unfinished takeover has left. */
+export const ENTRY_MOVE_OUT_WARNING = 'Do not use Migrate Cluster on the entry.';
+
 /**
  * Says how to move handed-off clusters out of the source. The caller must then send the reader to the takeover's steps.
  *
