@@ -450,7 +450,7 @@ describe('the lease', () => {
     await expect(lease.acquire(CALLBACKS)).rejects.toThrow('MOVEOUT_KEY_FILE');
   });
 
-  it('is waited for, and then taken, if another process renews it with the same key', async () => {
+  it('goes to a standby with the same key once the leader releases it', async () => {
     const leader = await openScripted({}, { secret: 'shared key' });
     await leader.lease.acquire(CALLBACKS);
     const [, mark = ''] = /mark = '(\w+)'/.exec(leader.lastSql['take lease'] ?? '') ?? [];

@@ -211,7 +211,7 @@ describe('an all-clear', () => {
     },
     {
       // The hand-off pauses the request, and Ada gets the notice of that.
-      title: 'is posted for a blockage even if another migration is handed off right after its end',
+      title: 'is posted when a blockage ends, even if another migration is handed off right afterward',
       script: `blocked as busy => ❌ @operators
                next migration, start, move-out runs => nothing
                previous migration, problem clears => nothing
