@@ -1,8 +1,9 @@
-/** The wording of the problems about a cluster's entries: one is missing, in the way, or in the wrong OCP. */
+/** The advice on the problems about a cluster's entries: one is missing, in the way, or in the wrong OCP. */
 
 import { isTakingOver } from '../../domain/cluster/cluster.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import {
+  type ClusterStatus,
   isManagedTwice,
   isUnmanaged,
   listManagingOcps,
@@ -16,20 +17,16 @@ import { formatOcpLink } from './links.ts';
 import { formatClusters } from './lists.ts';
 import { compact } from './mrkdwn.ts';
 import { DELETE_WARNING, formatSteps } from './next-step.ts';
-import type { Explanation, ProblemPhrases, ProblemWith } from './problem-phrases.ts';
+import type { Advice, ProblemPhrases, ProblemWith } from './problem-phrases.ts';
 import { listReleaseSteps } from './release-steps.ts';
 
-export function describeExternalMove(
-  _: Problem,
-  { view, clusters, names, ocpLink }: ProblemPhrases,
-): Explanation {
+export function adviseOnExternalMove(_: Problem, { view, clusters, ocpLink }: ProblemPhrases): Advice {
   // This is also how a pair looks halfway through its release, whose steps must stay on the card.
   const conflict = clusters.find(isManagedTwice);
   const release =
     conflict?.management.kind === 'managed' &&
     `Leave ${formatClusters([conflict])} in only one OCP.\n${formatSteps(listReleaseSteps(conflict.management.ocps, view))}\n${DELETE_WARNING}`;
   return [
-    [`Someone moved, renamed or deleted ${names} in an OCP console.`],
     [
       `Check that the database accepts connections. If not, treat that outage first. Then look in the Task Center of ${ocpLink} for who made the change.`,
       release,
@@ -38,7 +35,7 @@ export function describeExternalMove(
   ];
 }
 
-export function describeTwoManagers(_: Problem, { view, status, formatButton }: ProblemPhrases): Explanation {
+export function adviseOnTwoManagers(_: Problem, { view, status, formatButton }: ProblemPhrases): Advice {
   const { source, target = source, recovery } = status;
   const handOffButton = !recovery?.isReturning && formatButton('hand-off');
   const lines = compact([
@@ -47,24 +44,23 @@ export function describeTwoManagers(_: Problem, { view, status, formatButton }: 
     handOffButton &&
       `To keep the cluster in OCP ${source}, first choose ${handOffButton} from the ⋯ menu, or the migration resumes by itself. Then release it from OCP ${target} in the same way.`,
   ]);
-  return [['Two OCPs can run conflicting tasks on the cluster.'], [lines.join('\n')], DELETE_WARNING];
+  return [[lines.join('\n')], DELETE_WARNING];
 }
 
-/** Explains that an OCP already has an entry for the cluster, which is in the way of a takeover. */
-export function describeExistingEntry(
+/** Says how to get past an OCP's entry for the cluster, which is in the way of a takeover. */
+export function adviseOnExistingEntry(
   problem: ProblemWith<'record-exists'>,
   phrases: ProblemPhrases,
-): Explanation {
+): Advice {
   const { ocp, failure, isReturning, state } = problem;
-  const { status, detail, remedy, retry, alternative, alternativeButton } = phrases;
-  const description = [formatObstacle(problem, phrases), detail];
+  const { status, remedy, retry, alternative, alternativeButton } = phrases;
 
   // Sending the cluster to the other OCP leaves the record alone. That is no way out for a cluster that is
   // returning to its source, because the other OCP has already failed to take it over.
-  if (alternativeButton && !isReturning) return [description, [`Click ${alternativeButton}.`]];
+  if (alternativeButton && !isReturning) return [[`Click ${alternativeButton}.`]];
 
   if (failure?.cause?.code !== 'stale-record') {
-    return [description, [formatNamesakeRemedy(formatWayPastNamesake(problem, phrases)), retry, alternative]];
+    return [[formatNamesakeRemedy(formatWayPastNamesake(problem, phrases)), retry, alternative]];
   }
 
   // Outside the target, the entry blocks only because the approvers have not seen it.
@@ -72,17 +68,7 @@ export function describeExistingEntry(
     state === 'blocked' &&
     ocp !== status.target &&
     `If the task has ended and the cluster is not meant for OCP ${ocp}, you can also cancel this request and submit a new one.`;
-  return [description, [remedy, retry, alternative, newRequest]];
-}
-
-/** Calls an entry old only if it is Moved Out. Any other may be a live namesake, or that of a running task. */
-function formatObstacle({ failure }: Problem, { names, ocpLink }: ProblemPhrases): string | undefined {
-  const cause = failure?.cause;
-  if (cause?.code !== 'stale-record') {
-    return `${ocpLink} already has an entry with the cluster's name, so it cannot take the cluster over.`;
-  }
-  if (cause.status === 'taking-over') return undefined;
-  return `${ocpLink} still has an old record of ${names}, so it cannot take the cluster over.`;
+  return [[remedy, retry, alternative, newRequest]];
 }
 
 /** Formats the clause that gets a cluster to another OCP than the one with its namesake. */
@@ -116,20 +102,24 @@ export function formatRivalTakeover(
   return `If its task in OCP ${cause.ocp} still runs, wait. If it has failed and the cluster is not meant for that OCP, roll it back, or else abort it. Moveout then continues.`;
 }
 
-/** Explains that someone has taken a migration's cluster over in an OCP that is neither its source nor its target. */
-export function describeOtherOcp(_: Problem, { view, clusters, formatButton }: ProblemPhrases): Explanation {
-  // The description of an ended migration's problem must not depend on what has happened since.
-  if (clusters.some(({ endedAt }) => endedAt !== undefined)) {
-    return [['Someone moved a cluster to an OCP that is not part of this request.'], []];
-  }
-
+/** Lists the clusters that a third OCP is seen to manage, or else all of the migration's. */
+function listTakenClusters(clusters: readonly ClusterStatus[]): readonly ClusterStatus[] {
   const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
-  const takenClusters = elsewhere.length > 0 ? elsewhere : clusters;
-  const taken = formatClusters(takenClusters);
-  const management = elsewhere[0]?.management;
+  return elsewhere.length > 0 ? elsewhere : clusters;
+}
+
+/** Says which clusters are now in an OCP that is neither their source nor their target. */
+export function describeOtherOcp({ view, clusters }: ProblemPhrases): string {
+  const takenClusters = listTakenClusters(clusters);
+  const management = takenClusters[0]?.management;
   const ocpLink =
     management?.kind === 'elsewhere' && management.ocp ? formatOcpLink(management.ocp, view) : 'another OCP';
-  const description = [`Someone moved ${taken} to ${ocpLink}, which is not part of this request.`];
+  return `Someone moved ${formatClusters(takenClusters)} to ${ocpLink}, which is not part of this request.`;
+}
+
+export function adviseOnOtherOcp(_: Problem, { view, clusters, formatButton }: ProblemPhrases): Advice {
+  const takenClusters = listTakenClusters(clusters);
+  const taken = formatClusters(takenClusters);
 
   // If they should stay there, the migration's unmanaged clusters must follow them before the hand-off.
   const steps = [`Find out whether ${taken} should stay there.`];
@@ -146,5 +136,5 @@ export function describeOtherOcp(_: Problem, { view, clusters, formatButton }: P
 
   const keys = takenClusters.map(({ key }) => key);
   const wayBack = `If it should not stay, ${formatThirdOcpMoveOut(taken, keys, view.spec)} Then follow the request's card.`;
-  return [description, [`${steps.join(' ')}\n${wayBack}`], DELETE_WARNING];
+  return [[`${steps.join(' ')}\n${wayBack}`], DELETE_WARNING];
 }

@@ -1,8 +1,8 @@
-/** The names, links and sentences from which `problems.ts` builds the wording of each problem. */
+/** The names, links and sentences from which each problem's description and advice are built. */
 
 import { uniq } from 'es-toolkit';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
-import type { ActionKind } from '../../domain/events/events.ts';
+import type { ActionKind, MissingBackup } from '../../domain/events/events.ts';
 import { listProblemActions, WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
 import { isOverride } from '../../domain/status/recovery-status.ts';
@@ -17,32 +17,40 @@ import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import { formatClusters, formatNames, formatTarget } from './lists.ts';
 import type { TextPart, TextParts } from './mrkdwn.ts';
 import { DELETE_WARNING, formatRecordRule } from './next-step.ts';
+import { formatMissingBackups } from './strategies.ts';
 import type { RequestView } from './view-context.ts';
 
 /**
- * What is wrong, what to do, and a warning that gets a line of its own. All parts are sentences. The steps are one
- * action and at most one alternative.
+ * What to do, and a warning that gets a line of its own. All parts are sentences. The steps are one action and at most
+ * one alternative.
  */
-export type Explanation = [description: TextParts, steps: TextParts, warning?: TextPart];
+export type Advice = [steps: TextParts, warning?: TextPart];
 export type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
 
-/** What a problem is about. All texts are mrkdwn. */
-interface SubjectPhrases {
-  /** The clusters of the problem's migration. */
-  readonly clusters: readonly ClusterStatus[];
+/** The parts of a problem's description, in mrkdwn. None of them changes with the request's status. */
+export interface DescriptionPhrases {
+  readonly source: string;
   /** The name of the problem's cluster, or else the names of all clusters of its migration. */
   readonly names: string;
   /** Why it happened, in whole sentences. Empty if nothing is known. */
   readonly detail: string;
-  /** What to do about an entry under Clusters, if one is in the way. */
-  readonly remedy: string | undefined;
   readonly ocpLink: string;
   /** A link to the problem's task, or else to the Task Center. */
   readonly taskLink: string;
-  /** The names of all hosts of the migration. */
-  readonly allHosts: string;
   /** The hosts on which subtasks have failed. Empty if there are none. */
   readonly failedHosts: string;
+  /** Names missing backups, with one line for each reason. */
+  readonly formatBackups: (missing: readonly MissingBackup[]) => string;
+}
+
+/** What a problem is about. All texts are mrkdwn. */
+interface SubjectPhrases extends DescriptionPhrases {
+  /** The clusters of the problem's migration. */
+  readonly clusters: readonly ClusterStatus[];
+  /** What to do about an entry under Clusters, if one is in the way. */
+  readonly remedy: string | undefined;
+  /** The names of all hosts of the migration. */
+  readonly allHosts: string;
   /** Names some hosts of the migration with their addresses. */
   readonly formatHostList: (hostNames: readonly string[]) => string;
 }
@@ -71,7 +79,6 @@ interface AdvicePhrases {
 export interface ProblemPhrases extends SubjectPhrases, AdvicePhrases {
   readonly view: RequestView;
   readonly status: RequestStatus;
-  readonly source: string;
 }
 
 /** Creates the phrases for one problem. They refer to the OCP that it or its failure names, or else to the source. */
@@ -81,7 +88,6 @@ export function createProblemPhrases(problem: Problem, view: RequestView): Probl
   return {
     view,
     status,
-    source: status.source,
     ...createSubjectPhrases(problem, ocpName, view),
     ...createAdvicePhrases(problem, ocpName, view),
   };
@@ -104,6 +110,7 @@ function createSubjectPhrases(problem: Problem, ocpName: string, view: RequestVi
   const formatHostList = (hostNames: readonly string[]) => formatHosts(hostNames, clusterSpecs);
 
   return {
+    source: view.spec.source,
     clusters,
     names: formatClusters(subject === undefined ? clusters : [subject]),
     detail: formatFailureWithoutRemedy(problem.failure),
@@ -113,6 +120,7 @@ function createSubjectPhrases(problem: Problem, ocpName: string, view: RequestVi
     allHosts: formatNames(allHostNames),
     failedHosts: formatHostList(failedHostNames),
     formatHostList,
+    formatBackups: (missing) => formatMissingBackups(missing, view),
   };
 }
 
