@@ -89,6 +89,8 @@ const SHOWN = [
   'canary (batch)',
   'Summary: completed-with-follow-ups',
   'Summary: handed-off (single)',
+  'Summary: rolled-back (single)',
+  'Summary: return-failed-after-abort (pair)',
   'Summary: closed-with-backups-off (single)',
   'close-follow-ups: follow-up-unmanaged (single)',
   'close-follow-ups: completed-with-follow-ups (batch)',
@@ -155,7 +157,7 @@ export const MODAL_SAMPLES: readonly Sample[] = [
         ...(needsOcpCheck(example.request, kind) ? [toConfirmation(kind, example, ['hz', 'sh'])] : []),
       ]),
       toTextModal('Details', example.title, formatDetails(example.view)),
-      toTextModal('Summary', example.title, formatSummary(example.view)),
+      toTextModal('Summary', example.title, formatSummary(example.view, example.events)),
     ])
     .map((sample) => ({ ...sample, isLimitsOnly: !SHOWN.some((part) => sample.name.includes(part)) })),
   ...listTaskSamples(),

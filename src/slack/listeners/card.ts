@@ -5,6 +5,7 @@ import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
 import { isRequestAction } from '../../domain/events/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { withRequestId } from '../../lib/request-context.ts';
+import type { StoredRequest } from '../../ports/storage.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import { createRequestView, type ListenerContext } from '../context.ts';
@@ -47,15 +48,15 @@ export async function handleCardClick(
   if (value === undefined || !canAppearIn(body.view, value.action)) return;
 
   await withRequestId(value.id, async () => {
-    const request = (await slack.engine.loadRequest(value.id))?.request;
-    if (request === undefined) return replyPrivately(slack, body, LOST_REQUEST_MESSAGE);
+    const stored = await slack.engine.loadRequest(value.id);
+    if (stored === undefined) return replyPrivately(slack, body, LOST_REQUEST_MESSAGE);
 
     // Old messages keep their buttons. A click on an outdated one only leads the user to the current state.
     const isOnAlert = findParentTs(body) !== undefined;
     const isRedirected = isOnAlert
-      ? await redirectStaleAlert(slack, body, request, value)
+      ? await redirectStaleAlert(slack, body, stored.request, value)
       : await redirectStaleCard(slack, body, value.id);
-    if (!isRedirected) await runCardAction(slack, body, request, value);
+    if (!isRedirected) await runCardAction(slack, body, stored, value);
   });
 }
 
@@ -79,9 +80,10 @@ export async function handleConfirmationSubmission(
 async function runCardAction(
   slack: ListenerContext,
   click: CardClick,
-  request: MigrationRequest,
+  stored: StoredRequest,
   value: CardButtonValue,
 ): Promise<void> {
+  const { request } = stored;
   const { action, id, versionToken } = value;
   const userId = click.user.id;
   const triggerId = click.trigger_id;
@@ -96,7 +98,7 @@ async function runCardAction(
   const callbackId = toCardActionId(action);
   if (!isRequestAction(action)) {
     return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
-      loadInfoModal(slack, request, { action, userId, view }),
+      loadInfoModal(slack, stored, { action, userId, view }),
     );
   }
 
@@ -126,9 +128,10 @@ async function runCardAction(
 /** Loads the modal behind a button that does not change the request, if the user may view it. */
 async function loadInfoModal(
   slack: ListenerContext,
-  request: MigrationRequest,
+  stored: StoredRequest,
   { action, userId, view }: { action: CardAction; userId: string; view: RequestView },
 ): Promise<string[]> {
+  const { request } = stored;
   const denial = request.spec.requester === userId ? undefined : await authorizeViewer(slack, userId, action);
   if (denial !== undefined) return [denial];
 
@@ -139,7 +142,7 @@ async function loadInfoModal(
   }
 
   if (action === 'summary') {
-    const summary = await deliverSummary(slack, view, { userId, surface: 'modal' });
+    const summary = await deliverSummary(slack, stored, { userId, surface: 'modal' });
     return compact([slack.engine.hasSkippedRecords() && SKIPPED_RECORDS_WARNING, ...summary]);
   }
 

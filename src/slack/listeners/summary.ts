@@ -1,13 +1,13 @@
 /** Shows a request's summary, or sends it as a file if Slack has no room for it. */
 
 import { SlackError } from '../../ports/errors.ts';
+import type { StoredRequest } from '../../ports/storage.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError } from '../client/errors.ts';
 import { fetchUserName } from '../client/user-directory.ts';
-import type { ListenerContext } from '../context.ts';
+import { createRequestView, type ListenerContext } from '../context.ts';
 import { MAX_MESSAGE_SECTIONS, packLines } from '../text/blocks.ts';
 import { listMentionedUsers, toPlainText } from '../text/plain-text.ts';
-import type { RequestView } from '../text/view-context.ts';
 import { formatSummary, formatSummaryNotSent, formatSummarySent } from '../views/modals/summary.ts';
 
 /** A modal's limit is 250 kB, and a Chinese character takes three bytes. */
@@ -25,14 +25,14 @@ interface SummaryReader {
  */
 export async function deliverSummary(
   slack: ListenerContext,
-  view: RequestView,
+  { request, events }: StoredRequest,
   { userId, surface }: SummaryReader,
 ): Promise<string[]> {
-  const lines = formatSummary(view);
+  const lines = formatSummary(createRequestView(slack, request), events);
   const sections = packLines(lines);
   if (sections.length <= MAX_SECTIONS[surface]) return sections;
 
-  const filename = `${view.status.id}-summary.txt`;
+  const filename = `${request.id}-summary.txt`;
   const mrkdwn = `${lines.join('\n')}\n`;
   const text = toPlainText(mrkdwn, await fetchUserNames(slack, listMentionedUsers(mrkdwn)));
 
@@ -40,7 +40,7 @@ export async function deliverSummary(
     await sendFile(slack, { userId, filename, text });
     return [formatSummarySent(filename)];
   } catch (error) {
-    reportError(slack, 'summary file', error, { request: view.status.id, user: userId });
+    reportError(slack, 'summary file', error, { request: request.id, user: userId });
     const rejectionCode = isPermanentSlackError(error) ? getPlatformErrorCode(error) : undefined;
     return [formatSummaryNotSent(rejectionCode), ...sections.slice(0, MAX_SECTIONS[surface])];
   }

@@ -38,10 +38,14 @@ export function formatFullTime(date: Date | string, { timezone }: Pick<ViewConte
   return formatInZone(toDateTime(date, timezone), 'yyyy-MM-dd HH:mm');
 }
 
-/** Formats the time between two moments in at most two units, such as `3m 20s`. The minimum is `1s`. */
+/** Formats the time between two moments, as {@link formatDuration} does. */
 export function formatElapsed(from: Date | string, to: Date | string): string {
-  const elapsedMs = new Date(to).getTime() - new Date(from).getTime();
-  return prettyMilliseconds(Math.max(1_000, elapsedMs), { unitCount: 2, secondsDecimalDigits: 0 });
+  return formatDuration(new Date(to).getTime() - new Date(from).getTime());
+}
+
+/** Formats a duration in at most two units, such as `3m 20s`. The minimum is `1s`. */
+export function formatDuration(durationMs: number): string {
+  return prettyMilliseconds(Math.max(1_000, durationMs), { unitCount: 2, secondsDecimalDigits: 0 });
 }
 
 /** Estimates are rounded up to this step, so that a card is not edited every minute. */

@@ -2,7 +2,7 @@
 
 import { uniq } from 'es-toolkit';
 import type { ProblemCode } from '../../domain/status/problem.ts';
-import { formatNames, formatSubtaskName, joinItems, selectPlural } from './lists.ts';
+import { formatNames, formatOcps, formatSubtaskName, joinItems, selectPlural } from './lists.ts';
 import { compact, type TextParts } from './mrkdwn.ts';
 import type { DescriptionPhrases, ProblemWith } from './problem-phrases.ts';
 
@@ -10,6 +10,8 @@ type ProblemDescription<Code extends ProblemCode> = (
   problem: ProblemWith<Code>,
   phrases: DescriptionPhrases,
 ) => TextParts;
+
+export const MOVED_TO_OTHER_OCP = 'Someone moved a cluster to an OCP that is not part of this request.';
 
 const DESCRIPTIONS: { readonly [Code in ProblemCode]: ProblemDescription<Code> } = {
   'preflight-failed': (_, { names, detail }) => [detail || `A preflight check of ${names} failed.`],
@@ -61,8 +63,8 @@ const DESCRIPTIONS: { readonly [Code in ProblemCode]: ProblemDescription<Code> }
     detail,
   ],
   'backups-failed': ({ missingBackups }, { formatBackups }) => [formatBackups(missingBackups)],
-  'managed-twice': () => ['Two OCPs can run conflicting tasks on the cluster.'],
-  'managed-by-other-ocp': () => ['Someone moved a cluster to an OCP that is not part of this request.'],
+  'managed-twice': ({ ocps, clusters }) => [`Both ${formatOcps(ocps)} manage ${formatNames(clusters)}.`],
+  'managed-by-other-ocp': (_, { detail }) => [detail || MOVED_TO_OTHER_OCP],
   'moved-externally': (_, { names }) => [`Someone moved, renamed or deleted ${names} in an OCP console.`],
   'console-task': ({ ocp }, { names }) => [`Moveout is waiting for a task on ${names} in OCP ${ocp}.`],
   'slow-subtask': ({ subtask }) => [

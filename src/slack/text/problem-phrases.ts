@@ -81,16 +81,18 @@ export interface ProblemPhrases extends SubjectPhrases, AdvicePhrases {
   readonly status: RequestStatus;
 }
 
-/** Creates the phrases for one problem. They refer to the OCP that it or its failure names, or else to the source. */
 export function createProblemPhrases(problem: Problem, view: RequestView): ProblemPhrases {
-  const { status } = view;
-  const ocpName = getProblemOcp(problem) ?? findFailureOcp(problem.failure) ?? status.source;
   return {
     view,
-    status,
-    ...createSubjectPhrases(problem, ocpName, view),
-    ...createAdvicePhrases(problem, ocpName, view),
+    status: view.status,
+    ...createSubjectPhrases(problem, view),
+    ...createAdvicePhrases(problem, view),
   };
+}
+
+/** Returns the OCP that the phrases refer to: the one that the problem or its failure names, or else the source. */
+function getBlamedOcp(problem: Problem, { spec }: RequestView): string {
+  return getProblemOcp(problem) ?? findFailureOcp(problem.failure) ?? spec.source;
 }
 
 function findFailureOcp({ ocp, cause, kind }: Problem['failure'] = {}): string | undefined {
@@ -99,7 +101,8 @@ function findFailureOcp({ ocp, cause, kind }: Problem['failure'] = {}): string |
   return cause !== undefined && 'ocp' in cause ? cause.ocp : ocp;
 }
 
-function createSubjectPhrases(problem: Problem, ocpName: string, view: RequestView): SubjectPhrases {
+export function createSubjectPhrases(problem: Problem, view: RequestView): SubjectPhrases {
+  const ocpName = getBlamedOcp(problem, view);
   const clusters = listMigrationClusters(view.status, problem.migrationIndex);
   const subject = 'cluster' in problem ? clusters.find(({ key }) => key === problem.cluster) : undefined;
 
@@ -125,7 +128,8 @@ function createSubjectPhrases(problem: Problem, ocpName: string, view: RequestVi
 }
 
 /** Formats the buttons that answer a problem, and the sentences that say when to use them or whom to ask. */
-function createAdvicePhrases(problem: Problem, ocpName: string, view: RequestView): AdvicePhrases {
+function createAdvicePhrases(problem: Problem, view: RequestView): AdvicePhrases {
+  const ocpName = getBlamedOcp(problem, view);
   const { status } = view;
   const isBlocked = problem.state === 'blocked';
 

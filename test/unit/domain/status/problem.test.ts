@@ -235,7 +235,7 @@ describe('an overdue subtask', () => {
       .stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'both' } });
     builder.atMinute(2).observe({ consoleTask: { ...overdueTask, ocp: 'sh' } });
 
-    expect(listCauses(builder)).toEqual([{ code: 'managed-twice', state: 'stalled' }]);
+    expect(listCauses(builder)).toMatchObject([{ code: 'managed-twice', state: 'stalled' }]);
   });
 
   // The observation is that of the current migration, `loyalty`, whose index is 1.

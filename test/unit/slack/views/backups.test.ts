@@ -67,13 +67,13 @@ describe('a request with more details than fit', () => {
   it('shows a reason that its alert omits in the progress message and in the summary', () => {
     // Five strategies have failed. The storage of the first, /obbackup/pay, and that of the fourth, /obbackup/crm,
     // cannot be reached.
-    const { view } = buildExample('backups-with-many-reasons');
+    const { view, events } = buildExample('backups-with-many-reasons');
 
     const alerts = view.status.problems.map((problem) => formatAlert(view, problem, '').text).join();
     expect(alerts).toContain('/obbackup/pay');
     expect(alerts).not.toContain('/obbackup/crm');
     expect(formatProgressMessage(view, [0]).text).toContain('/obbackup/crm');
-    expect(formatSummary(view).join('\n')).toContain('/obbackup/crm');
+    expect(formatSummary(view, events).join('\n')).toContain('/obbackup/crm');
   });
 
   it('gets a checklist even for routine follow-ups if its card has no room for all of them', async () => {

@@ -25,7 +25,10 @@ describe('a list of clusters', () => {
     { place: 'the queue', message: renderCard(buildPair('downtime-pause-before-canary')).blocks },
     { place: 'the progress message', message: formatProgressMessage(buildPair('completed'), [0]) },
     { place: 'the checklist', message: formatChecklist(buildPair('follow-up-first-backup')) },
-    { place: 'the summary', message: formatSummary(buildPair('completed')) },
+    {
+      place: 'the summary',
+      message: formatSummary(buildPair('completed'), buildExample('completed', 'pair').events),
+    },
   ])('has the standby first in $place, because it moves out first', ({ message }) => {
     expect(listNamedClusters(message)).toEqual(['payments-dr', 'payments']);
   });

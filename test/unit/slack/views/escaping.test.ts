@@ -14,19 +14,18 @@ import { listExamples } from '../../../support/views/example-requests.ts';
 const EXTERNAL_WORD =
   /payments|orders|search|coupons|points|10\.0\.|4\.2\.5| (4812|sale|agent|device|denied|supported|Sunday|seconds)/g;
 
+const addMentions = (value: unknown) =>
+  JSON.parse(JSON.stringify(value).replaceAll(EXTERNAL_WORD, '$&<!here>'));
+
 describe('text from a user or an OCP', () => {
   it('mentions no one in any view, because it is escaped and Slack is told to take it verbatim', () => {
-    for (const { title, view: original } of listExamples(['pair', 'batch'])) {
-      const view = {
-        ...JSON.parse(JSON.stringify(original).replaceAll(EXTERNAL_WORD, '$&<!here>')),
-        now: original.now,
-      };
+    for (const { title, view: original, events } of listExamples(['pair', 'batch'])) {
+      const view = { ...addMentions(original), now: original.now };
 
       const overview = { listings: [], requests: [view] };
       const contents = [
-        [renderCard, formatDetails, formatSummary, formatListEntry, formatFinalMessage].map((render) =>
-          render(view),
-        ),
+        [renderCard, formatDetails, formatListEntry, formatFinalMessage].map((render) => render(view)),
+        formatSummary(view, addMentions(events)),
         renderStatusOverview(overview),
         renderHistory(overview, [view]),
         original.status.actions.map(({ kind }) => renderConfirmation(kind, view)),

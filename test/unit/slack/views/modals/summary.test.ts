@@ -8,7 +8,7 @@ describe('the summary', () => {
   it("lists the credential import without a file if no delivery is recorded, as after restoring Moveout's data", () => {
     const builder = buildThreadRequest('single').approve().check().end('migrated');
 
-    const summary = formatSummary(createSnapshotView(builder.request, builder)).join('\n');
+    const summary = formatSummary(createSnapshotView(builder.request, builder), builder.events).join('\n');
 
     // The name of the file would be on the line after the instruction. Instead, the section ends there.
     expect(summary).toContain('Credential Management.\n\n');

@@ -1,0 +1,86 @@
+/** The summary's timeline: what went wrong, and what users decided. It is a record, so it gives no advice. */
+
+import type { RequestEvent } from '../../domain/events/events.ts';
+import type { ProblemCode } from '../../domain/status/problem.ts';
+import { listStallRecords, type StallRecord } from '../../domain/status/stall-log.ts';
+import { listMigrationClusters } from '../../domain/status/status.ts';
+import { groupBy } from '../../lib/grouping.ts';
+import { sortBy } from '../../lib/sorting.ts';
+import { formatDuration, formatFullTime } from './dates.ts';
+import { formatDecision } from './decisions.ts';
+import { formatPastFailure } from './failures.ts';
+import { formatClusters, selectPlural } from './lists.ts';
+import { compact } from './mrkdwn.ts';
+import { describeProblem } from './problem-descriptions.ts';
+import { createSubjectPhrases } from './problem-phrases.ts';
+import type { RequestView } from './view-context.ts';
+
+/** Formats a line for each stall and decision, in the order of the request's events. */
+export function formatTimeline(view: RequestView, events: readonly RequestEvent[]): string[] {
+  const { id, decisions } = view.status;
+  const stalls = listStallRecords(id, events, view.now).map((record) => ({
+    seq: record.seq,
+    text: formatStallRecord(record, view),
+  }));
+
+  // The summary begins with the approvals. One retry of several blocked migrations is stored as a decision for each.
+  const clicks = groupBy(
+    decisions.filter(({ action }) => action !== 'approve'),
+    ({ action, at, seq }) => (action === 'retry-blocked' ? at : seq),
+  ).map((group) => {
+    const decision = { ...group[0], clusters: group.flatMap(({ clusters }) => clusters) };
+    return {
+      seq: decision.seq,
+      text: `${formatFullTime(decision.at, view)}: ${formatDecision(decision, view)}`,
+    };
+  });
+
+  return sortBy([...stalls, ...clicks], ({ seq }) => seq).map(({ text }) => text);
+}
+
+function formatStallRecord(record: StallRecord, view: RequestView): string {
+  const { migrationIndexes, count, since, until } = record;
+  const period = (count > 1 ? [since, until] : [since])
+    .map((time) => formatFullTime(time, view))
+    .join(' to ');
+
+  const clusters = migrationIndexes.flatMap((index) => listMigrationClusters(view.status, index));
+  const subject = `The ${selectPlural(migrationIndexes.length, 'migration', 'migrations')} of ${formatClusters(clusters, clusters.length)}`;
+  return `${period}: ${subject} ${formatWait(record)}. ${formatPastProblem(record, view)}`;
+}
+
+/** The problems whose description does not name their task, because a card's next step does. */
+const TASK_CODES: readonly ProblemCode[] = ['task-failed', 'host-check-failed', 'task-rolled-back'];
+
+/** A description is in the present tense, so its label keeps it from being read as today's. */
+function formatPastProblem({ problem, migrationIndexes, isExample }: StallRecord, view: RequestView): string {
+  const phrases = createSubjectPhrases(problem, view);
+  const isShared = migrationIndexes.length > 1 && !isExample;
+  const description = describeProblem(problem, {
+    ...phrases,
+    names: isShared ? 'each of these clusters' : phrases.names,
+    detail: formatPastFailure(problem.failure),
+  });
+
+  const concernsHalfOfPair =
+    phrases.clusters.length > 1 && 'cluster' in problem && problem.cluster !== undefined;
+  const label = compact([
+    'Problem at the time',
+    isExample && ', for example',
+    !isShared && (isExample || concernsHalfOfPair) && ` with ${phrases.names}`,
+    TASK_CODES.includes(problem.code) && problem.task && ` (${phrases.taskLink})`,
+  ]).join('');
+  return `${label}: ${description.replaceAll('\n', ' ')}`;
+}
+
+/** Completes a sentence about the migrations, such as with `was blocked 3 times, for 30m in total`. */
+function formatWait({ problem, migrationIndexes, count, durationMs, isOngoing }: StallRecord): string {
+  if (durationMs === undefined) return 'stopped';
+
+  const duration = `${formatDuration(durationMs)}${isOngoing ? ' so far' : ''}`;
+  if (migrationIndexes.length > 1) {
+    return `${isOngoing ? 'have each been' : 'were each'} ${problem.state} for up to ${duration}`;
+  }
+  const wait = `${isOngoing ? 'has been' : 'was'} ${problem.state}`;
+  return count > 1 ? `${wait} ${count} times, for a total of ${duration}` : `${wait} for ${duration}`;
+}
