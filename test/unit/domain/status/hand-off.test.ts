@@ -133,7 +133,7 @@ describe("a handed-off cluster's hosts", () => {
       .send('move-out')
       .end('handed-off').status;
 
-    expect(hosts).toEqual({ deleted: [], undeleted: [], retained: [] });
+    expect(hosts).toEqual({ deleted: [], addedBack: [], undeleted: [], retained: [] });
   });
 
   it('do not include those of a primary that is still in the source', () => {
