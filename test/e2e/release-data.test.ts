@@ -64,6 +64,16 @@ describe('Moveout', () => {
     expect(await confirmAndFinish(app, 'shop02', 'retry')).toMatchObject([{ phase: 'migrated' }]);
     expect(await confirmAndFinish(app, 'shop03', 'approve')).toMatchObject([{ phase: 'migrated' }]);
 
+    // The stall that the old release has stored has only a message as its cause.
+    const summary = await openCardModal(
+      app.ada,
+      await waitForCardAction(app.ada, 'summary', 'shop02'),
+      'summary',
+    );
+    await expect
+      .poll(async () => (await summary.refresh()) && summary.text())
+      .toMatch(/shop02\S* was stalled for .*The disk is full.*\n.*retried/);
+
     // Nothing is repeated: only shop03 still had to move out, and both needed their takeover and their
     // strategies.
     const listCalls = (name: string) => app.faults.calls.filter((call) => call.name === name);

@@ -2,7 +2,11 @@
 
 import { describe, expect, it } from 'vitest';
 import { buildBatchInventory } from '../support/ocp/large-inventory.ts';
+import { rejectWith } from '../support/stories/ocp-variation.ts';
+import { waitAndExpect } from '../support/stories/story.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
+import { now } from '../support/system/virtual-time.ts';
+import { fillForm } from '../support/world/actors/slack-user.ts';
 import { APPROVER } from '../support/world/slack.ts';
 import { countStorages, moveFirstClusterOut } from './summary-steps.ts';
 
@@ -32,5 +36,22 @@ describe('the settings of the old strategies', () => {
 
       expect(trial.world.journal.list('file')).toMatchObject([file, file]);
       expect(uploads.map(countStorages)).toEqual([50 * 20, 50 * 20]);
+    }));
+});
+
+describe('the timeline of 50 clusters', () => {
+  it('has one line if a precheck blocks them all, in other words each time', () =>
+    runTrial({ inventory: buildBatchInventory(50, 1) }, async (trial) => {
+      const migrations = trial.hz.state().clusters.map(({ name, obClusterId }) => [`${name}:${obClusterId}`]);
+      await trial.getEngine().submitRequest(await fillForm(trial.world, { migrations: [] }, migrations));
+      trial.vary({ PreCheck: () => rejectWith(400, 'OBE19999', `No license at ${now()}.`)() });
+      await trial.tryAction('approve');
+      await waitAndExpect(trial, Array(50).fill('blocked'), { minutes: 15 });
+      const uploads = recordUploads(trial);
+
+      const summary = (await trial.slack.ask(`history ${trial.getStatus().id}`)) + uploads.join();
+
+      expect(summary.match(/Problem at the time/g)).toHaveLength(1);
+      expect(summary).toMatch(/The migrations of \S*shop1\b.*shop50\S* have each been blocked/);
     }));
 });
