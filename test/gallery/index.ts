@@ -5,6 +5,7 @@ import { COMMAND_SAMPLES } from './commands.ts';
 import { FAILURE_SAMPLES } from './failures.ts';
 import { FORM_SAMPLES } from './forms.ts';
 import { MODAL_SAMPLES } from './modals.ts';
+import { RECORD_SAMPLES } from './records.ts';
 import type { Sample } from './sample.ts';
 import { THREAD_SAMPLES } from './thread.ts';
 
@@ -15,5 +16,6 @@ export const GALLERY: Readonly<Record<string, readonly Sample[]>> = {
   'Modals and denials': MODAL_SAMPLES,
   Failures: FAILURE_SAMPLES,
   Thread: THREAD_SAMPLES,
+  Records: RECORD_SAMPLES,
   Commands: COMMAND_SAMPLES,
 };

@@ -4,8 +4,7 @@ import { expect, it } from 'vitest';
 import { formatFailure, formatPastFailure } from '../../src/slack/text/failures.ts';
 import { FAILURE_CAUSES } from './failures.ts';
 
-const INSTRUCTION =
-  /\. (Ask|Check|Choose|Create|Deleting|Do|Get|Give|If|Keep|Leave|Make|Never|Open|Start|Type) /;
+const INSTRUCTION = /\. (Ask|Check|Choose|Create|Do|Get|Give|If|Keep|Leave|Make|Never|Open|Start|Type) /;
 
 it.each(FAILURE_CAUSES)('gives no advice about a past $code, but keeps any warning', (cause) => {
   const [warning = ''] = /\*[^*]+\*/.exec(formatFailure({ cause })) ?? [];

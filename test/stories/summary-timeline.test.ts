@@ -56,9 +56,7 @@ describe('the summary', () => {
 
       const standbyHosts = trial.getRequest().spec.migrations[0]?.[0]?.hostsToDelete.map(({ name }) => name);
       expect(hosts.join().match(/orders[\w-]+/g)).toEqual(standbyHosts);
-      expect(timeline).toEqual(
-        matchEach(/with orders:1002: OCP hz did not accept the move-out/, /roll back/),
-      );
+      expect(timeline).toEqual(matchEach(/\(orders:1002\): OCP hz did not accept the move-out/, /roll back/));
     }));
 
   it("has a batch's offline host, outage and skipped backups, each with its cluster", () =>
@@ -84,7 +82,7 @@ describe('the summary', () => {
       );
     }));
 
-  it('has one line for a move-out that is rejected in ever new words for two hours', () =>
+  it('has one line for a move-out that is rejected for two hours, with a different error text each time', () =>
     runTrial({}, async (trial) => {
       trial.vary({ moveOut: () => rejectWith(400, 'OBE19999', `Task ${now()} is running.`)() });
       await trial.request();

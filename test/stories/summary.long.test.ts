@@ -40,7 +40,7 @@ describe('the settings of the old strategies', () => {
 });
 
 describe('the timeline of 50 clusters', () => {
-  it('has one line if a precheck blocks them all, in other words each time', () =>
+  it('has one line if a precheck blocks them all, with a different error text each time', () =>
     runTrial({ inventory: buildBatchInventory(50, 1) }, async (trial) => {
       const migrations = trial.hz.state().clusters.map(({ name, obClusterId }) => [`${name}:${obClusterId}`]);
       await trial.getEngine().submitRequest(await fillForm(trial.world, { migrations: [] }, migrations));
@@ -51,7 +51,7 @@ describe('the timeline of 50 clusters', () => {
 
       const summary = (await trial.slack.ask(`history ${trial.getStatus().id}`)) + uploads.join();
 
-      expect(summary.match(/Problem at the time/g)).toHaveLength(1);
-      expect(summary).toMatch(/The migrations of \S*shop1\b.*shop50\S* have each been blocked/);
+      expect(summary.match(/Problem/g)).toHaveLength(1);
+      expect(summary).toMatch(/The migrations of \S*shop1\b.*shop50\S* have been blocked/);
     }));
 });

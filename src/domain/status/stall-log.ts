@@ -20,8 +20,8 @@ interface Stall {
   readonly since: string;
   /** Absent while it lasts. */
   until?: string;
-  /** False if someone undid a move-out that had not failed, which ends the migration without a wait. */
-  readonly isWait: boolean;
+  /** False if someone undid a move-out that had not failed, because the migration then ends at once. */
+  readonly isHeldUp: boolean;
 }
 
 /** The stalls that one problem has caused between two decisions. `seq`, `problem` and `since` are those of the first. */
@@ -33,11 +33,11 @@ export interface StallRecord extends Pick<Stall, 'seq' | 'problem' | 'since'> {
   readonly isOngoing: boolean;
   /** The longest total of any of the migrations; `undefined` if there was no wait. */
   readonly durationMs: number | undefined;
-  /** Whether the other problems differ from the first in their details, such as the cluster that they name. */
-  readonly isExample: boolean;
+  /** Whether the later problems differ from the first in their details, such as OCP's words. */
+  readonly isVarying: boolean;
 }
 
-/** If one cause has more variants than this, one of them stands for all. */
+/** If one cause has more variants than this, as when OCP names each cluster, they share one record. */
 const MAX_VARIANTS = 3;
 
 /** The problems whose description says enough without the failure's message. */
@@ -51,18 +51,16 @@ export function listStallRecords(id: string, events: readonly RequestEvent[], no
     { ...problem, failure: omit(problem.failure ?? {}, ['detail']) },
   ]);
 
-  // One cause can block every migration. A stall holds up the whole request, so it is never shared.
-  const seriesByCause = groupBy(series, ([{ seq, decisionCount, problem }]) =>
-    problem.state === 'blocked' ? [decisionCount, getCauseKey(problem)] : seq,
-  );
+  // One cause can block every migration. Only blockages are merged, because the others each put a cluster at risk.
+  const seriesByCause = groupBy(series, (stalls) => {
+    const [{ seq, decisionCount, problem }] = stalls;
+    return problem.state === 'blocked' ? [decisionCount, getCauseKey(problem), isOngoing(stalls)] : seq;
+  });
 
-  return seriesByCause.flatMap((alike) => {
-    const variants = groupBy(alike, ([{ problem }]) => ({ ...problem, migrationIndex: 0, cluster: '' }));
-    const isExample = variants.length > MAX_VARIANTS;
-    return (isExample ? [alike] : variants).map((group) => ({
-      ...summarize(group[0][0], group.flat(), now),
-      isExample,
-    }));
+  return seriesByCause.flatMap((allVariants) => {
+    const variants = groupBy(allVariants, ([first]) => getVariantKey(first));
+    const groups = variants.length > MAX_VARIANTS ? [allVariants] : variants;
+    return groups.map((group) => toRecord(group[0][0], group.flat(), now));
   });
 }
 
@@ -78,10 +76,10 @@ function listStalls(id: string, events: readonly RequestEvent[]): Stall[] {
     // A cancellation ends migrations without naming them, so each is looked at.
     for (const [index, migration] of request.migrations.entries()) {
       const isNew = migration.history.stall?.seq === seq;
-      const isWait = migration.stallReason !== undefined && migration.outcome === undefined;
+      const isHeldUp = migration.stallReason !== undefined && migration.outcome === undefined;
 
       const open = openStalls.get(index);
-      if (open !== undefined && (isNew || !isWait)) open.until ??= event.at;
+      if (open !== undefined && (isNew || !isHeldUp)) open.until ??= event.at;
 
       const problem = isNew ? describeLastStall(spec, migration, index) : undefined;
       if (problem === undefined) continue;
@@ -90,7 +88,7 @@ function listStalls(id: string, events: readonly RequestEvent[]): Stall[] {
         decisionCount: decisions.length,
         problem: toPastProblem(problem),
         since: event.at,
-        isWait,
+        isHeldUp,
       };
       stalls.push(stall);
       openStalls.set(index, stall);
@@ -114,7 +112,16 @@ function getCauseKey(problem: Problem): unknown {
   return [problem.code, getProblemOcp(problem), cause?.code, kind, code];
 }
 
-function summarize(first: Stall, stalls: readonly Stall[], now: Date): Omit<StallRecord, 'isExample'> {
+/** Returns a value that is equal for problems that differ only in whose they are. */
+function getVariantKey({ problem }: Stall): unknown {
+  return { ...problem, migrationIndex: undefined, cluster: undefined };
+}
+
+function isOngoing(stalls: readonly Stall[]): boolean {
+  return stalls.some(({ until }) => until === undefined);
+}
+
+function toRecord(first: Stall, stalls: readonly Stall[], now: Date): StallRecord {
   const getEndMs = ({ until }: Stall) => new Date(until ?? now).getTime();
   const byMigration = groupBy(stalls, ({ problem }) => problem.migrationIndex);
   const totalsMs = byMigration.map((group) =>
@@ -128,7 +135,8 @@ function summarize(first: Stall, stalls: readonly Stall[], now: Date): Omit<Stal
     migrationIndexes: byMigration.map(([{ problem }]) => problem.migrationIndex),
     count: stalls.length,
     until: new Date(Math.max(...stalls.map(getEndMs))).toISOString(),
-    isOngoing: stalls.some(({ until }) => until === undefined),
-    durationMs: first.isWait ? Math.max(...totalsMs) : undefined,
+    isOngoing: isOngoing(stalls),
+    isVarying: groupBy(stalls, getVariantKey).length > 1,
+    durationMs: first.isHeldUp ? Math.max(...totalsMs) : undefined,
   };
 }

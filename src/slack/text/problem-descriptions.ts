@@ -1,4 +1,4 @@
-/** What each problem is. Nothing here can read a request's status, so a description stays true of its own time. */
+/** What each problem is. A description uses only the problem, names and links, so later events do not change it. */
 
 import { uniq } from 'es-toolkit';
 import type { ProblemCode } from '../../domain/status/problem.ts';

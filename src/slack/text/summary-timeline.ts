@@ -39,8 +39,8 @@ export function formatTimeline(view: RequestView, events: readonly RequestEvent[
 }
 
 function formatStallRecord(record: StallRecord, view: RequestView): string {
-  const { migrationIndexes, count, since, until } = record;
-  const period = (count > 1 ? [since, until] : [since])
+  const { migrationIndexes, count, since, until, isOngoing } = record;
+  const period = (count > 1 && !isOngoing ? [since, until] : [since])
     .map((time) => formatFullTime(time, view))
     .join(' to ');
 
@@ -53,33 +53,32 @@ function formatStallRecord(record: StallRecord, view: RequestView): string {
 const TASK_CODES: readonly ProblemCode[] = ['task-failed', 'host-check-failed', 'task-rolled-back'];
 
 /** A description is in the present tense, so its label keeps it from being read as today's. */
-function formatPastProblem({ problem, migrationIndexes, isExample }: StallRecord, view: RequestView): string {
+function formatPastProblem({ problem, migrationIndexes, isVarying }: StallRecord, view: RequestView): string {
   const phrases = createSubjectPhrases(problem, view);
-  const isShared = migrationIndexes.length > 1 && !isExample;
+  const isShared = migrationIndexes.length > 1;
   const description = describeProblem(problem, {
     ...phrases,
-    names: isShared ? 'each of these clusters' : phrases.names,
+    names: isShared && !isVarying ? 'each of these clusters' : phrases.names,
     detail: formatPastFailure(problem.failure),
   });
 
-  const concernsHalfOfPair =
+  const isAboutHalfOfPair =
     phrases.clusters.length > 1 && 'cluster' in problem && problem.cluster !== undefined;
-  const label = compact([
-    'Problem at the time',
-    isExample && ', for example',
-    !isShared && (isExample || concernsHalfOfPair) && ` with ${phrases.names}`,
-    TASK_CODES.includes(problem.code) && problem.task && ` (${phrases.taskLink})`,
-  ]).join('');
-  return `${label}: ${description.replaceAll('\n', ' ')}`;
+  const places = compact([
+    (isShared ? isVarying : isAboutHalfOfPair) && phrases.names,
+    TASK_CODES.includes(problem.code) && problem.task && phrases.taskLink,
+  ]);
+  const label = isVarying ? 'Problem the first time' : 'Problem at the time';
+  return `${label}${places.length > 0 ? ` (${places.join(', ')})` : ''}: ${description.replaceAll('\n', ' ')}`;
 }
 
-/** Completes a sentence about the migrations, such as with `was blocked 3 times, for 30m in total`. */
+/** Completes a sentence about the migrations, such as with `was blocked 3 times, for a total of 30m`. */
 function formatWait({ problem, migrationIndexes, count, durationMs, isOngoing }: StallRecord): string {
-  if (durationMs === undefined) return 'stopped';
+  if (durationMs === undefined) return 'was interrupted';
 
   const duration = `${formatDuration(durationMs)}${isOngoing ? ' so far' : ''}`;
   if (migrationIndexes.length > 1) {
-    return `${isOngoing ? 'have each been' : 'were each'} ${problem.state} for up to ${duration}`;
+    return `${isOngoing ? 'have been' : 'were'} ${problem.state}, the longest for ${duration}`;
   }
   const wait = `${isOngoing ? 'has been' : 'was'} ${problem.state}`;
   return count > 1 ? `${wait} ${count} times, for a total of ${duration}` : `${wait} for ${duration}`;

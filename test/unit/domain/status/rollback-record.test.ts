@@ -30,7 +30,7 @@ function moveStandbyOut(): RequestBuilder {
   return builder.record({ type: 'hosts-deleted', clusters: [REPLICA], remainingHosts: [] });
 }
 
-const MOVED_OUT = { kind: 'move-out', state: 'done', returningClusters: [PAYMENTS] };
+const MOVED_OUT = { kind: 'move-out', state: 'done', movedOutKeys: [PAYMENTS] };
 const HOST_DELETED = { kind: 'host-deletion', state: 'done', hosts: ['payments-a1'] };
 const STILL_DELETED = { deleted: ['payments-a1'], addedBack: [], undeleted: [] };
 const ADDED_BACK = { deleted: [], addedBack: ['payments-a1'], undeleted: [] };
@@ -55,11 +55,7 @@ describe('a cluster that is returned after its move-out', () => {
     const builder = finishReturn(beginReturn(buildRequest().approve().moveOut()));
     builder.check({ ocps: ['hz'] }).end('rolled-back');
 
-    expect(listSteps(builder)).toEqual([
-      MOVED_OUT,
-      HOST_DELETED,
-      { kind: 'rollback', state: 'done', hosts: ['payments-a1'] },
-    ]);
+    expect(listSteps(builder)).toEqual([MOVED_OUT, HOST_DELETED, { kind: 'rollback', state: 'done' }]);
     expect(listHosts(builder)).toEqual(ADDED_BACK);
   });
 
@@ -115,7 +111,7 @@ describe('a handed-off cluster', () => {
 
 describe('a pair', () => {
   const STANDBY_RETURNED = [
-    { kind: 'move-out', returningClusters: [REPLICA] },
+    { kind: 'move-out', movedOutKeys: [REPLICA] },
     { kind: 'host-deletion', hosts: ['replica-a1'] },
     { kind: 'rollback', state: 'done' },
   ];
@@ -153,6 +149,13 @@ describe('a pair', () => {
       undeleted: [],
     });
   });
+});
+
+it('names the deleted hosts while a takeover is stalled, but not while it runs as planned', () => {
+  const builder = buildRequest().approve().moveOut();
+  expect(listHosts(builder).deleted).toEqual([]);
+
+  expect(listHosts(builder.stall({ reason: 'rejected' }))).toEqual(STILL_DELETED);
 });
 
 it('shows no move-out and no host if a failed move-out is rolled back', () => {

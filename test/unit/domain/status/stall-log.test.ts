@@ -35,7 +35,7 @@ function blockAll(builder: RequestBuilder, getFailure: (key: string) => Failure)
 }
 
 describe('the stalls of one migration', () => {
-  it('are none if nothing has failed', () => {
+  it('are an empty list if nothing has failed', () => {
     expect(listRecords(buildRequest().approve().migrate())).toEqual([]);
   });
 
@@ -60,13 +60,13 @@ describe('the stalls of one migration', () => {
     ]);
   });
 
-  it('are one record if a problem repeats in other words, and do not count the time in between', () => {
+  it('are one record if a problem repeats with a different error text, and do not count the time in between', () => {
     const builder = buildRequest().approve();
     for (const detail of ['Trace 1.', 'Trace 2.', 'Trace 3.'])
       blockFor(builder, 10, { detail }).waitMinutes(1);
 
     expect(listRecords(builder)).toMatchObject([
-      { problem: { failure: { detail: 'Trace 1.' } }, count: 3, durationMs: 30 * MINUTE, isExample: false },
+      { problem: { failure: { detail: 'Trace 1.' } }, count: 3, durationMs: 30 * MINUTE, isVarying: true },
     ]);
   });
 
@@ -115,9 +115,14 @@ describe("a failure's message, which may hold advice,", () => {
 
   it.each<{ title: string; reason: 'rejected' | 'unreachable'; failure: Failure; isKept: boolean }>([
     { title: 'is kept if it is the only cause', reason: 'rejected', failure: {}, isKept: true },
-    { title: "yields to OCP's words", reason: 'rejected', failure: { detail: 'No.' }, isKept: false },
     {
-      title: 'yields to a cause that Moveout has detected',
+      title: 'is dropped if OCP gave its own error',
+      reason: 'rejected',
+      failure: { detail: 'No.' },
+      isKept: false,
+    },
+    {
+      title: 'is dropped if Moveout has detected a cause',
       reason: 'rejected',
       failure: BUSY,
       isKept: false,
@@ -149,8 +154,15 @@ describe('the blockages of several migrations', () => {
     const builder = blockAll(buildRequest(THREE_MIGRATIONS).approve(), () => ({ detail: 'No license.' }));
 
     expect(listRecords(builder)).toMatchObject([
-      { migrationIndexes: [0, 1, 2], since: isoAtMinute(0), durationMs: 3 * MINUTE, isExample: false },
+      { migrationIndexes: [0, 1, 2], since: isoAtMinute(0), durationMs: 3 * MINUTE, isVarying: false },
     ]);
+  });
+
+  it('stay apart if one has ended and the other still lasts', () => {
+    const builder = blockFor(buildRequest(TWO_MIGRATIONS).approve(), 1, {});
+    builder.nextMigration().stall({ reason: 'blocked', failure: {} });
+
+    expect(listRecords(builder).map(({ isOngoing }) => isOngoing)).toEqual([false, true]);
   });
 
   it("stay apart if they are few, and differ in OCP's words", () => {
@@ -165,10 +177,10 @@ describe('the blockages of several migrations', () => {
       title: 'the cause',
       getFailure: (cluster) => ({ cause: { code: 'host-use-unknown', ocp: 'bj', cluster } }),
     },
-  ])('are one record with an example if each of 50 is named in $title', ({ getFailure }) => {
+  ])('are one record with the first problem if each of 50 is named in $title', ({ getFailure }) => {
     const records = listRecords(blockAll(buildRequest(FIFTY).approve(), getFailure));
 
-    expect(records).toMatchObject([{ count: 50, isExample: true, problem: { migrationIndex: 0 } }]);
+    expect(records).toMatchObject([{ count: 50, isVarying: true, problem: { migrationIndex: 0 } }]);
   });
 
   it('keep another cause apart from the 49 that share one', () => {
@@ -190,4 +202,11 @@ it('keeps equal stalls of two migrations apart, because each had its cluster unm
   builder.nextMigration().moveOut().stall(OUTAGE);
 
   expect(listRecords(builder).map(({ migrationIndexes }) => migrationIndexes)).toEqual([[0], [1]]);
+});
+
+it('keeps no earlier stall in a request or its status, so that only the summary pays for them', () => {
+  const builder = buildRequest().approve();
+  for (const detail of ['Earlier error.', 'Later error.']) blockFor(builder, 10, { detail });
+
+  expect(JSON.stringify([builder.request, builder.status])).not.toContain('Earlier error.');
 });
