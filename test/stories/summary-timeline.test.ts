@@ -91,6 +91,19 @@ describe('the summary', () => {
       expect((await readSummary(trial)).timeline).toEqual(matchEach(/blocked 1\d times/));
     }));
 
+  it("quotes OCP's refusal of a backup strategy without the advice that was stored with it", () =>
+    runTrial({}, async (trial) => {
+      trial.vary({ 'sh POST .*tenants.*backupStrategy': rejectWith(403, '403', 'Access is denied.') });
+      await trial.request();
+      await waitAndExpect(trial, ['backups-failed'], { minutes: 8 });
+      expect(trial.readCard()).toContain('administrator to grant it');
+
+      const [line] = (await readSummary(trial)).timeline;
+
+      expect(line).toContain('Access is denied');
+      expect(line).not.toContain('administrator');
+    }));
+
   it('quotes no password that OCP has echoed', () =>
     runTrial({}, async (trial) => {
       trial.vary({ 'sh .*takeOver': rejectWith(400, 'OBE19999', `Cannot use ${PASSWORDS.initial} here.`) });

@@ -1,6 +1,6 @@
 /** The summary's timeline: what went wrong, and what users decided. It is a record, so it gives no advice. */
 
-import type { RequestEvent } from '../../domain/events/events.ts';
+import type { MissingBackup, RequestEvent } from '../../domain/events/events.ts';
 import type { ProblemCode } from '../../domain/status/problem.ts';
 import { listStallRecords, type StallRecord } from '../../domain/status/stall-log.ts';
 import { listMigrationClusters } from '../../domain/status/status.ts';
@@ -56,20 +56,34 @@ const TASK_CODES: readonly ProblemCode[] = ['task-failed', 'host-check-failed', 
 function formatPastProblem({ problem, migrationIndexes, isVarying }: StallRecord, view: RequestView): string {
   const phrases = createSubjectPhrases(problem, view);
   const isShared = migrationIndexes.length > 1;
+  const isPair = phrases.clusters.length > 1;
+  const isHalfKnown = isPair && 'cluster' in problem && problem.cluster !== undefined;
+
+  let { names } = phrases;
+  if (isPair && !isHalfKnown) names = 'at least one of these clusters';
+  if (isShared && !isVarying) names = 'each of these clusters';
+
   const description = describeProblem(problem, {
     ...phrases,
-    names: isShared && !isVarying ? 'each of these clusters' : phrases.names,
+    names,
     detail: formatPastFailure(problem.failure),
+    formatBackups: (missing) => phrases.formatBackups(missing.map(omitAdvice)),
   });
 
-  const isAboutHalfOfPair =
-    phrases.clusters.length > 1 && 'cluster' in problem && problem.cluster !== undefined;
   const places = compact([
-    (isShared ? isVarying : isAboutHalfOfPair) && phrases.names,
+    (isShared ? isVarying : isHalfKnown) && phrases.names,
     TASK_CODES.includes(problem.code) && problem.task && phrases.taskLink,
   ]);
   const label = isVarying ? 'Problem the first time' : 'Problem at the time';
   return `${label}${places.length > 0 ? ` (${places.join(', ')})` : ''}: ${description.replaceAll('\n', ' ')}`;
+}
+
+/** Keeps only OCP's words of a rejected strategy's reason. They are stored in one text with any advice, in quotes. */
+function omitAdvice(missing: MissingBackup): MissingBackup {
+  const { state } = missing;
+  if (state.kind !== 'rejected') return missing;
+  const [reason = state.reason] = /OCP \S+ reported: ".*"/.exec(state.reason) ?? [];
+  return { ...missing, state: { ...state, reason } };
 }
 
 /** Completes a sentence about the migrations, such as with `was blocked 3 times, for a total of 30m`. */

@@ -62,8 +62,9 @@ describe('the stalls of one migration', () => {
 
   it('are one record if a problem repeats with a different error text, and do not count the time in between', () => {
     const builder = buildRequest().approve();
-    for (const detail of ['Trace 1.', 'Trace 2.', 'Trace 3.'])
+    for (const detail of ['Trace 1.', 'Trace 2.', 'Trace 3.']) {
       blockFor(builder, 10, { detail }).waitMinutes(1);
+    }
 
     expect(listRecords(builder)).toMatchObject([
       { problem: { failure: { detail: 'Trace 1.' } }, count: 3, durationMs: 30 * MINUTE, isVarying: true },

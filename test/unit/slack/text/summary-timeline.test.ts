@@ -88,6 +88,19 @@ describe('a problem in the timeline', () => {
     expect(listLines(builder).join()).toMatch(/OCP hz and OCP sh manage `payments/);
   });
 
+  it("says that it was Moveout's login that OCP rejected, which could be taken for the cluster's", () => {
+    const failure = { kind: 'login-rejected', detail: 'The password is wrong.' } as const;
+    const builder = buildRequest().approve().moveOut().stall({ reason: 'rejected', failure });
+
+    expect(listLines(builder).join()).toContain("Moveout's login");
+  });
+
+  it('does not blame both halves of a pair if it may concern only one', () => {
+    const { view, events } = buildExample('problem-moved-externally', 'pair');
+
+    expect(listProblems(formatTimeline(view, events))).toEqual([expect.not.stringContaining('payments')]);
+  });
+
   it('names no single cluster if it stands for several', () => {
     const lines = listLines(blockAll({ kind: 'wrong-password' }));
 
