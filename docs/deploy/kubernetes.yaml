@@ -24,7 +24,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: moveout
-          image: registry.example.com/moveout:0.10.4
+          image: registry.example.com/moveout:0.11.0
           envFrom:
             - secretRef: { name: moveout }
           # These override the Secret, because the volume and the probes depend on them.
