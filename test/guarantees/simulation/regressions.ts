@@ -147,4 +147,22 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 20, do: 'storage', mode: 'unacknowledged', seconds: 50 },
     ],
   },
+
+  // Seed 659179865. An operator rolls back before the primary has left. The rollback's steps must name only the
+  // standby and its hosts (`showsOnlyFinishedSteps`).
+  'shows only the standby as moved out after the return of a half-moved pair': {
+    setup: { requests: [{ migrations: ['orders'] }] },
+    steps: [
+      {
+        on: 'move-out-accepted',
+        after: 1,
+        do: 'ocp',
+        ocp: 'hz',
+        mode: 'gateway',
+        endpoints: 'writes',
+        seconds: 200,
+      },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -1,5 +1,7 @@
 /** Guarantee 2: nothing counts as complete before it is. */
 
+import { getUniqueHostName, listSpecHosts } from '../../../../src/domain/cluster/spec-hosts.ts';
+import { getClusterSpec } from '../../../../src/domain/request/request.ts';
 import type { ProgressStep } from '../../../../src/domain/status/progress-steps.ts';
 import { MINUTE, now } from '../../../support/system/virtual-time.ts';
 import type { Entry } from '../../../support/world/journal.ts';
@@ -62,7 +64,19 @@ export function reportsTrueOutcome(
 /** A step is shown as done only if it happened. */
 export function showsOnlyFinishedSteps(subject: ShownSubject, world: World): boolean {
   const steps = subject.status.steps[subject.index] ?? [];
-  return steps.every(({ kind, state }) => state !== 'done' || hasHappened(kind, subject, world));
+  const hasRollback = steps.some(({ kind }) => kind === 'rollback');
+  return steps
+    .filter((step) => !hasRollback || namesCluster(step, subject))
+    .every(({ kind, state }) => state !== 'done' || hasHappened(kind, subject, world));
+}
+
+/** Before a rollback, only half of a pair may have left. The steps then name that cluster and its hosts. */
+function namesCluster({ movedOutKeys, hosts }: ProgressStep, { key, migration }: Subject): boolean {
+  if (movedOutKeys !== undefined) return movedOutKeys.includes(key);
+  const clusterHosts = listSpecHosts(getClusterSpec(migration, key));
+  return (
+    hosts === undefined || clusterHosts.some((host) => hosts.includes(getUniqueHostName(migration, host)))
+  );
 }
 
 function hasHappened(step: ProgressStep['kind'], subject: Subject, world: World): boolean {
