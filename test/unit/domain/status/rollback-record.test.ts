@@ -82,7 +82,7 @@ describe('a cluster that is returned after its move-out', () => {
 });
 
 describe('a handed-off cluster', () => {
-  const handOff = () => buildRequest().approve().moveOut().stall({ reason: 'rejected' }).end('handed-off');
+  const handOff = () => buildRequest().approve().moveOut().end('handed-off');
 
   it('counts as returned once a check finds it only in the source', () => {
     const builder = handOff().check({ ocps: ['hz'] });

@@ -71,6 +71,14 @@ describe('the stalls of one migration', () => {
     ]);
   });
 
+  it('still last if the latest repetition does', () => {
+    const builder = blockFor(buildRequest().approve(), 10, BUSY).stall({ reason: 'blocked', failure: BUSY });
+
+    expect(listRecords(builder.atMinute(15))).toMatchObject([
+      { count: 2, isOngoing: true, until: isoAtMinute(15) },
+    ]);
+  });
+
   it('are one record for each of two causes that take turns', () => {
     const builder = buildRequest().approve();
     for (const code of ['OBE1', 'OBE2', 'OBE1', 'OBE2', 'OBE1']) blockFor(builder, 10, { code });
@@ -200,7 +208,7 @@ describe('the blockages of several migrations', () => {
 it('keeps equal stalls of two migrations apart, because each had its cluster unmanaged at another time', () => {
   const builder = buildRequest(TWO_MIGRATIONS).approve();
   builder.moveOut().stall(OUTAGE).record(CLEARED).takeOver().check().end('migrated');
-  builder.nextMigration().moveOut().stall(OUTAGE);
+  builder.nextMigration().moveOut().stall(OUTAGE).record(CLEARED);
 
   expect(listRecords(builder).map(({ migrationIndexes }) => migrationIndexes)).toEqual([[0], [1]]);
 });
