@@ -235,7 +235,9 @@ describe('an overdue subtask', () => {
       .stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'both' } });
     builder.atMinute(2).observe({ consoleTask: { ...overdueTask, ocp: 'sh' } });
 
-    expect(listCauses(builder)).toMatchObject([{ code: 'managed-twice', state: 'stalled' }]);
+    expect(listCauses(builder)).toEqual([
+      { code: 'managed-twice', state: 'stalled', ocps: ['hz', 'sh'], clusters: [PAYMENTS] },
+    ]);
   });
 
   // The observation is that of the current migration, `loyalty`, whose index is 1.
